@@ -120,7 +120,12 @@ describe("without a range", () => {
     expect(wordsAt(stream, 30_800)).toEqual({});
     expect(Object.keys(wordsAt(stream, 31_000))).toEqual(BUT_ASH);
     expect(wordsAt(stream, 32_000)["elm"]).toBe("no heartbeat seen for 2\u00a0s");
-    expect(wordsAt(stream, 32_000, true)).toEqual({});
+  });
+
+  it("a quiet stream keeps the words only if it has reported the outage that silences it", () => {
+    const waiting = calmStream().says(30_000, "ash", "inactive");
+    expect(Object.keys(wordsAt(waiting, 33_000, true))).toEqual(BUT_ASH);
+    expect(wordsAt(calmStream(), 33_000, true)).toEqual({});
   });
 
   it("only members whose calls are reported say so", () => {

@@ -62,7 +62,8 @@ function reveal(row: HTMLElement, { offsetLeft, offsetWidth }: HTMLElement): voi
   row.scrollTo({ left });
 }
 
-function StepIcon({ step: { kind, changes, messages, write } }: { step: ReplayStep }) {
+function StepIcon({ step: { kind, changes, messages, write, timedOut } }: { step: ReplayStep }) {
+  if (timedOut !== undefined) return <Icon name="clock" />;
   if (kind === "gap") return <StatusGlyph status="unknown" />;
   if (kind === "role") return <StatusGlyph status={changes[0]?.status ?? "unknown"} />;
   if (write !== undefined) {

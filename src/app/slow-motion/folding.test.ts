@@ -11,16 +11,17 @@ function told(name: string, election = 0) {
   return { replay, sentences, cards: cards.map(({ text }) => text).join("\n") };
 }
 
-test("an election of five pfsd daemons has five steps", { tags: "long" }, () => {
+test("an election of five pfsd daemons has six steps", { tags: "long" }, () => {
   const { replay, sentences } = told("pfsd-five-host-2");
   expect(replay.folded.map(({ label }) => label)).toEqual([
     "host-1 goes down",
+    "host-4 times out",
     "Term 2: nobody wins",
     "host-4 asks for votes in term 3",
     "2 nodes vote yes",
     "host-4 leads",
   ]);
-  expect(sentences[1]).toContain("a pfsd follower refuses until it times out");
+  expect(sentences[2]).toContain("a pfsd follower refuses until it times out");
 });
 
 test(

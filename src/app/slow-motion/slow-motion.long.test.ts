@@ -57,7 +57,8 @@ describe("real daemons", () => {
   test("a reply stays with its request, wherever a busy page stalls among the votes", () => {
     const frames = readRun("pfsd-killed-leader").entries.map(({ text }) => text);
     const stalls = [...frames.keys()].filter((n) => frames[n]?.includes("request-vote"));
-    const { sentences } = told(watchRun("pfsd-killed-leader").live);
+    // With all frames within a second, no heartbeat is overdue, and no timer is said to run out.
+    const sentences = told(watchRun("pfsd-killed-leader").live).sentences.toSpliced(1, 1);
     expect(stalls.length).toBeGreaterThan(5);
     for (const stall of stalls) {
       const page = fakePage(undefined, 16_384);
@@ -70,6 +71,7 @@ describe("real daemons", () => {
     const { steps, sentences, terms } = told(watchRun("pfsd-killed-leader").live);
     expect(steps.map(({ offset }, n) => `${formatExactOffset(offset)} ${sentences[n]}`)).toEqual([
       "+0.000 s host-1 goes down. It was the leader of term 1.",
+      "+2.251 s host-2’s election timer runs out. No heartbeat to it has been seen for 3.3 s.",
       "+2.251 s host-2 is a candidate in term 2. It votes for itself.",
       "+2.401 s host-2 asks host-3 for its vote. A majority takes 2 of 3.",
       "+2.440 s host-3 refuses host-2. It stays in term 1, and does not join term 2.",
@@ -95,9 +97,9 @@ describe("real daemons", () => {
 
   test("a pre-vote is no vote, and a role that is reported late is dated by its requests", () => {
     const { sentences, steps, votes } = told(watchRun("hashicorp-frozen-leader").live);
-    expect(sentences[5]).toMatch(/^b would vote for c\. .* would have 2 of 3/);
+    expect(sentences[6]).toMatch(/^b would vote for c\. .* would have 2 of 3/);
     expect(steps[0]?.label).toBe("a does not answer");
-    expect(steps[2]?.offset).toBe(steps[1]?.offset);
+    expect(steps[3]?.offset).toBe(steps[2]?.offset);
     expect(votes).toBe("2 vote requests, 1 granted");
   });
 });

@@ -51,9 +51,9 @@ test("names are stored data", () => {
     REPLAYS.find(({ title }) => title.endsWith("write 13-1")),
     "a write",
   );
-  const steps = [...ELECTION.slice(0, 3), ...write.steps.slice(0, 2)];
+  const steps = [...ELECTION.slice(0, 4), ...write.steps.slice(0, 2)];
   expect(nameSteps(steps, clock).join(" ")).toMatchInlineSnapshot(
-    `"12176-bt3iy4 14426-pbi8vk 14633-3kzya7 25149-yr31rc 25149-1vjuh94"`,
+    `"12176-bt3iy4 14425-vhev5d 14426-pbi8vk 14633-3kzya7 25149-yr31rc 25149-1vjuh94"`,
   );
 });
 
@@ -64,10 +64,11 @@ test("a name whose step is gone opens the nearest in time", () => {
 });
 
 test("a link waits for a step that is still to come", () => {
-  const [, name = ""] = nameSteps(ELECTION, clock);
+  // The timer's step comes second, and has no number.
+  const name = nameSteps(ELECTION, clock)[2] ?? "";
   for (const link of [read(name), read("2")]) {
-    expect(hasReached(ELECTION.slice(0, 1), link, clock)).toBe(false);
-    expect(hasReached(ELECTION.slice(0, 2), link, clock)).toBe(true);
+    expect(hasReached(ELECTION.slice(0, 2), link, clock)).toBe(false);
+    expect(hasReached(ELECTION.slice(0, 3), link, clock)).toBe(true);
   }
 });
 

@@ -34,9 +34,8 @@ export function judge({ stream, truth, isSound, mayOmitCalls }: Trial): Verdict 
   for (let now = 0; now <= end; now += LOOK_MS) {
     viewed.show(now);
     const { cluster, greyed, isLastKnown } = store.getState();
-    if (greyed || isLastKnown) continue;
 
-    for (const node of cluster.nodes.values()) {
+    for (const node of isLastKnown ? [] : cluster.nodes.values()) {
       const { bound, endsAt = 0 } = timers.timerAt(node, cluster, now) ?? {};
       if (bound === undefined || now >= endsAt) continue;
 
@@ -49,7 +48,13 @@ export function judge({ stream, truth, isSound, mayOmitCalls }: Trial): Verdict 
       check(!isEarly, "a timer ran out before the marked stretch", node.uuid, now);
     }
 
-    const { texts } = findOverdueHeartbeats({ timers, cluster, greyed, at: instant(now) });
+    const { texts } = findOverdueHeartbeats({
+      timers,
+      cluster,
+      greyed,
+      isLastKnown,
+      at: instant(now),
+    });
     for (const [uuid, text] of texts) {
       read.words += 1;
       const silentMs = Number(/\d+/.exec(text)?.[0]) * 1_000;

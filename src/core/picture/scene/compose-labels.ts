@@ -262,7 +262,8 @@ function withTimerWords(
   { step, overdue }: LabelInput,
 ): string {
   if (step?.timedOut === uuid) return "timer runs out";
-  return (role === statusText("follower") && overdue?.get(uuid)) || role;
+  const isPlain = role === statusText("follower") || role === statusText("follower", true);
+  return (isPlain && overdue?.get(uuid)) || role;
 }
 
 /** Writes the whole line under the name, such as “follower · current”. */

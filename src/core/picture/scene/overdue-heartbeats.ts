@@ -27,7 +27,8 @@ export function findOverdueHeartbeats(picture: OverdueInput): OverdueHeartbeats 
   const { timers, cluster, at, step, greyed, isLastKnown } = picture;
   const texts = new Map<string, string>();
   let nextAt = Infinity;
-  const isHidden = greyed || isLastKnown === true || step !== undefined;
+  const isLost = greyed || (isLastKnown === true && !timers?.isWaiting(cluster));
+  const isHidden = isLost || step !== undefined;
   if (timers === undefined || isHidden || cluster.nodes.size > CIRCLE_LIMIT) {
     return { texts, nextAt };
   }

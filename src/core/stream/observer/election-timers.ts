@@ -15,6 +15,7 @@ import {
   type KnownNodes,
   isLeading,
   isLearner,
+  isOutOfOrder,
   statusOf,
 } from "../cluster/index.ts";
 import {
@@ -63,6 +64,8 @@ export class ElectionTimers {
   hasRings = false;
   /** Whether some timers are known only by their range. */
   hasRanges = false;
+  /** Whether the source has nothing to send while nobody leads. */
+  #needsLeader = false;
   readonly #reported = new MemberRecords<KnownTimer>();
   readonly #bounded = new MemberRecords<KnownTimer>();
   readonly #heartbeats = new HeartbeatRecords();
@@ -75,6 +78,7 @@ export class ElectionTimers {
   /** Takes in a message that the observer has applied. */
   add(message: Message, at: Instant, observer: Pick<Observer, "known" | "pace">): void {
     const { known } = observer;
+    if (message.type !== "event") this.#needsLeader = observer.pace.comesFromLeader(known.origin);
     if (message.type === "event") {
       return this.#addEvent(message, at, known, observer.pace.isRegular);
     }
@@ -93,6 +97,11 @@ export class ElectionTimers {
   cut(at: Instant): void {
     for (const records of [this.#reported, this.#bounded, this.#heartbeats]) records.cut(at);
     this.#gaps.length = this.#gaps.findLastIndex((gap) => gap <= at) + 1;
+  }
+
+  /** Whether the stream's silence is no loss, since it has reported an outage and waits for its end. */
+  isWaiting({ counts }: KnownNodes): boolean {
+    return this.#needsLeader && isOutOfOrder(counts);
   }
 
   /** The member's timer as last known at the instant, unless its role has changed since. */
