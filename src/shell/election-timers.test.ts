@@ -119,7 +119,7 @@ describe("without a range", () => {
     const stream = calmStream().says(30_000, "ash", "inactive");
     expect(wordsAt(stream, 30_800)).toEqual({});
     expect(Object.keys(wordsAt(stream, 31_000))).toEqual(BUT_ASH);
-    expect(wordsAt(stream, 32_000)["elm"]).toBe("no heartbeat seen for 2\u00a0s");
+    expect(wordsAt(stream, 32_000)["elm"]).toBe("no heartbeat\nseen for 2\u00a0s");
   });
 
   it("a quiet stream keeps the words only if it has reported the outage that silences it", () => {

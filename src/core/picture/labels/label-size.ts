@@ -9,7 +9,7 @@ export interface LabelTexts {
   readonly name: string;
   /** What is wrong with the node, under its name; may be empty. */
   readonly problem: string;
-  /** The node's role in words; may be empty. */
+  /** The node's role in words; may be empty, or have several lines. */
   readonly detail: string;
   /** The node's Raft term, shown in a small coloured box in the last line. */
   readonly term?: number | undefined;
@@ -49,6 +49,7 @@ const ROLE_LETTERS = 13;
 
 /** The lines of the role. “inactive for 3 s” runs on into the term's line, and so stays narrow. */
 export function detailLines({ detail, term, hasTermLine }: LabelTexts): readonly string[] {
+  if (detail.includes("\n")) return detail.split("\n");
   const isWrapped = hasTermLine === true && term === undefined && detail.length > ROLE_LETTERS;
   const space = isWrapped ? detail.indexOf(" ") : -1;
   return space === -1 ? [detail] : [detail.slice(0, space), detail.slice(space + 1)];
@@ -62,7 +63,7 @@ export function labelSize(texts: LabelTexts): Size {
   // Leave room for the longest of the usual roles, so that an election changes no label's size.
   if (hasTermLine === true && small > DETAIL_SIZE) widths.push(textWidth("candidate", small));
   if (term !== undefined) widths.push(termChip(term, size).width);
-  const smallLines = Number(problem !== "") + Number(detail !== "");
+  const smallLines = Number(problem !== "") + (detail === "" ? 0 : detail.split("\n").length);
   const largeLines = term !== undefined || hasTermLine === true ? 2 : 1;
 
   return {

@@ -15,9 +15,9 @@ interface OverdueInput {
 }
 
 export interface OverdueHeartbeats {
-  /** The line under each such follower's name, by uuid. */
+  /** The words under each such follower's name, by uuid. Two lines fit beside a node, and on a phone. */
   readonly texts: ReadonlyMap<string, string>;
-  /** When a line next appears, changes or goes, unless a heartbeat comes. */
+  /** When such words next appear, change or go, unless a heartbeat comes. */
   readonly nextAt: number;
 }
 
@@ -41,7 +41,7 @@ export function findOverdueHeartbeats(picture: OverdueInput): OverdueHeartbeats 
       nextAt = Math.min(nextAt, last.overdueAt);
     } else {
       const seconds = Math.floor((at - last.reportedAt) / SECOND);
-      texts.set(node.uuid, `no heartbeat seen for ${seconds}\u00a0s`);
+      texts.set(node.uuid, `no heartbeat\nseen for ${seconds}\u00a0s`);
       nextAt = Math.min(nextAt, last.reportedAt + (seconds + 1) * SECOND);
     }
   }
