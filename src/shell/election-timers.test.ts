@@ -54,6 +54,7 @@ describe("a ring with a range", () => {
     ["an accepted heartbeat", "heartbeat", 2, { success: true }, [true, true, true]],
     ["refused entries", "append-entries", 2, { success: false }, [true, true, false]],
     ["a call of an old term", "heartbeat", 1, { success: false }, [false, false, false]],
+    ["a success in a later term", "heartbeat", 1, { success: true }, [false, false, false]],
     ["a call without a reply", "heartbeat", 2, undefined, [false, false, false]],
     ["a granted vote", "request-vote", 2, { granted: true }, [true, false, true]],
     ["a refused vote", "request-vote", 2, { granted: false }, [false, false, false]],

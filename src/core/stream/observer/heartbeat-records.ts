@@ -13,6 +13,8 @@ export interface LastHeartbeat extends DatedRecord {
 interface Series {
   readonly caller: string;
   readonly calls: Calls;
+  /** The patience with the previous leader, or 0. */
+  readonly inheritedMs: number;
   /** How long a pause may be, and when that was worked out. */
   patienceMs: number;
   judgedAt: number;
@@ -22,6 +24,8 @@ interface Series {
 const OVERDUE = { pauses: 2, minMs: 1_000 };
 /** The pace is judged, and a record is kept, at most this often. */
 const GRAIN_MS = 250;
+/** A new leader's first calls may not yet show how long the source's pauses get. */
+const LEARNING_MS = 15_000;
 const SERIES_LIMIT = 64;
 
 export class HeartbeatRecords extends MemberRecords<LastHeartbeat> {
@@ -35,9 +39,10 @@ export class HeartbeatRecords extends MemberRecords<LastHeartbeat> {
 
     if (at - series.judgedAt >= GRAIN_MS) {
       series.judgedAt = at;
+      const inheritedMs = at - calls.from < LEARNING_MS ? series.inheritedMs : 0;
       series.patienceMs =
         isExpected && calls.areRegular
-          ? Math.max(OVERDUE.minMs, OVERDUE.pauses * calls.expectedPauseMs)
+          ? Math.max(OVERDUE.minMs, inheritedMs, OVERDUE.pauses * calls.expectedPauseMs)
           : Infinity;
     }
 
@@ -50,8 +55,10 @@ export class HeartbeatRecords extends MemberRecords<LastHeartbeat> {
     if (last?.caller === caller) return last;
 
     if (this.#series.size >= SERIES_LIMIT) this.#series.clear();
-    const calls = new Calls(at, 0, (last?.patienceMs ?? Infinity) < Infinity);
-    const series = { caller, calls, patienceMs: Infinity, judgedAt: at };
+    const { patienceMs = Infinity } = last ?? {};
+    const inheritedMs = patienceMs < Infinity ? patienceMs : (last?.inheritedMs ?? 0);
+    const calls = new Calls(at, 0, inheritedMs > 0);
+    const series = { caller, calls, inheritedMs, patienceMs: Infinity, judgedAt: at };
     this.#series.set(member, series);
     return series;
   }

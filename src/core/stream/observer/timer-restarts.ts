@@ -71,13 +71,14 @@ function hasRestarted(
 
   const answer = new ElectionFields(reply);
   if (kind === "request-vote") return isVoteGranted(reply) === true && !answer.isPreVote;
+
+  const { term } = new ElectionFields(call);
+  if ((term ?? Infinity) < (answer.term ?? 0)) return false;
   if (answer.isGranted === true) return true;
 
   const caller = nodes.get(call.source);
   if (habits.restartsTimerOnlyOnSuccess || !caller?.isDescribed) return false;
-
-  const { term } = new ElectionFields(call);
-  if (term !== undefined && answer.term !== undefined) return term >= answer.term;
+  if (term !== undefined && answer.term !== undefined) return true;
 
   // Without the terms, a call is current only if its sender has no rival, and is not refused.
   const ownTerm = nodes.get(reply.source)?.raft?.term ?? 0;
