@@ -156,6 +156,13 @@ it("has room to say what an open port doesn't prove, in a split", async () => {
   expect(out.replaceAll("\n", " ")).toMatch(/doesn't prove that messages pass\. +nc -vz/);
 });
 
+it("takes piped messages for an exporter's, whatever its kind", async () => {
+  const nodes = ["leader", "follower", "follower"].map((state, at) => ({ uuid: `n${at}`, state }));
+  const data = { nodes, origin: { kind: "etcd", name: "c1" } };
+  const { code, out } = await piped(`${JSON.stringify({ type: "state", data })}\n`);
+  expect([code, out.includes("Healthy")]).toEqual([3, false]);
+});
+
 describe("a source's own words in the status", () => {
   const nodes = ["leader", "follower", "follower"].map((state, at) => ({ uuid: `n${at}`, state }));
   const statusWith = async (origin: object): Promise<string> => {

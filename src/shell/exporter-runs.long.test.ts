@@ -32,16 +32,14 @@ it.each([
   ]);
 });
 
-const STILL_LISTED = " host-2 is still silent, although it is listed as leader.";
-
-it.each<[string, string, string?]>([
+it.each([
   ["pfsd-killed-leader", "7.7 s: host-1 went down while it was leader. host-2"],
   ["pfsd-frozen-leader", "8.7 s: host-2, the leader, stopped answering. host-1"],
-  ["pfsd-listen-frozen-leader", "8.5 s: host-2, the leader, fell silent. host-1", STILL_LISTED],
-])("%s is one election, with its candidates and votes", (name, text, rest = "") => {
+  ["pfsd-listen-frozen-leader", "8.5 s: host-2, the leader, stopped answering. host-1"],
+])("%s is one election, with its candidates and votes", (name, text) => {
   expect(watchRun(name).cards).toEqual([
     {
-      text: `No leader for ${text} won after at least 2 rounds.${rest}`,
+      text: `No leader for ${text} won after at least 2 rounds.`,
       steps: expect.arrayContaining(["host-3 starts one, too"]) as unknown,
       votes: "3 vote requests, 1 granted, 2 refused",
     },

@@ -75,7 +75,8 @@ function createFrameWriter(note: Note): (text: string) => string {
   let at = 0;
   return (text) => {
     if (at === 0) note(NO_TIMES);
-    const line = write(instant(at), LINE.frame, text);
+    // The header says that these are an exporter's own messages, and no older recording.
+    const line = (at === 0 ? headerLine({}) : "") + write(instant(at), LINE.frame, text);
     at += STEP_MS;
     return line;
   };

@@ -1,6 +1,7 @@
 /** For tests: reads the recordings in `tests/fixtures/exporter-runs`. */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
+import { withMaker } from "../../../src/core/stream/recording/index.ts";
 
 const DAY_MS = 86_400_000;
 
@@ -23,7 +24,7 @@ export function readRun(name: string | URL, until?: string) {
     .map((line) => {
       const [pause, type, text] = JSON.parse(line) as [number, string, string];
       at += pause;
-      return { at, type, text, line };
+      return { at, type, text: withMaker(text), line };
     })
     .filter((entry) => entry.at <= (end ?? Infinity));
 
