@@ -133,14 +133,14 @@ export function paintCaption(pen: Pen, layout: CaptionLayout, image: Size, theme
 }
 
 function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeName): void {
-  const { alarm, muted, status } = PALETTES[theme];
+  const { alarm, ink, muted } = PALETTES[theme];
   const at = { x: x + SYMBOL / 2, y, scale: 0.8 };
   if (entry.type === "role") {
     paintStatusIcon(pen, entry.role, at, theme);
   } else if (entry.type === "vote") {
     paintVoteMark(pen, entry.vote, at, theme);
   } else if (entry.type === "current") {
-    pen.group(at, () => paintEye(pen, 32, status.follower, 0));
+    pen.group(at, () => paintEye(pen, 32, ink));
   } else if (entry.type === "ring") {
     pen.group({ ...at, scale: 0.7 }, () => paintRing(pen, RING_SIGN, entry.isOfEntry, theme));
   } else if (entry.type === "kind") {

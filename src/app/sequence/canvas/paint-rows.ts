@@ -220,7 +220,7 @@ function paintName(pen: Pen, scene: RowsScene, lane: SequenceLane, theme: ThemeN
   if (lane.uuid !== scene.exporter) return;
   const eye = measuredWidth(name, font) / 2 + 16;
   const place = eye > spacing / 2 ? { x, y: y - size / 2 - 6 } : { x: x + eye, y };
-  pen.group(place, () => paintEye(pen, 24, palette.status.follower, 0));
+  pen.group(place, () => paintEye(pen, 24, palette.status.follower));
 
   if (eye + 50 < spacing / 2) {
     pen.text(sequenceText.exporter, x + eye + 13, y, {

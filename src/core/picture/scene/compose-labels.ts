@@ -3,7 +3,6 @@ import { type Instant, type Point, clamp, instant } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
-  type NodeStatus,
   isCandidate,
   isIsolated,
   isLearner,
@@ -60,12 +59,7 @@ export interface ProblemLine {
 }
 
 /** The word that marks the node whose exporter we are connected to. */
-export const CURRENT = "current";
-
-/** Whether “current” fits inside the node, under the eye icon. If not, it follows the role. */
-export function saysCurrentInside(status: NodeStatus, radius: number): boolean {
-  return Math.round(radius) >= 32 && (status === "follower" || status === "leader");
-}
+const CURRENT = "current";
 
 interface LabelInput {
   readonly cluster: Cluster;
@@ -276,8 +270,8 @@ function findHiddenValue(hasVotes: boolean, node: ClusterNode, { step }: LabelIn
 }
 
 /**
- * Marks the exporting node with the eye icon, unless a value or a vote count is drawn inside it.
- * Returns “current” for its label if the word can't be shown inside the node, and otherwise "".
+ * Marks the exporting node with the eye icon, unless a value or a vote count needs its room.
+ * Returns the word for its label.
  */
 function markCurrent({ nodes, values, rings }: Scene, i: number, node: ClusterNode): string {
   if (!node.isExporter) return "";
@@ -290,8 +284,7 @@ function markCurrent({ nodes, values, rings }: Scene, i: number, node: ClusterNo
   }
 
   // Beside a value, the word would seem to say that the value is up to date.
-  if (values.has(i)) return "";
-  return !isInsideTaken && saysCurrentInside(statusOf(node), nodes.radii[i] ?? 0) ? "" : CURRENT;
+  return values.has(i) ? "" : CURRENT;
 }
 
 /** The node's term, unless it may be out of date. */
