@@ -8,6 +8,7 @@ import {
   type Incident,
   type LOSS_TEXTS,
   LATE_ROLE_MS,
+  isJoin,
   isOneChange,
   kindOf,
   type GapChanges,
@@ -287,8 +288,15 @@ export function hasTroubleLasted(session: Session, ms: number, now: Instant): bo
   });
 }
 
-/** Counts the cards that are listed. */
+/** Counts the cards that are listed, except those of members that joined without any trouble. */
 export function countCards({ session }: AppState): number {
   if (session === undefined) return 0;
-  return sessionHistory(session).cards.length - Number(isGapPassing(session));
+  const counted = sessionHistory(session).cards.filter(
+    ({ incidents }) => !incidents.some(isJoin) || !incidents.every(isPartOfJoining),
+  );
+  return counted.length - Number(isGapPassing(session));
+}
+
+function isPartOfJoining(incident: Incident): boolean {
+  return isJoin(incident) || incident.type === "snapshot";
 }

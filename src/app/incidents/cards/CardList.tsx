@@ -27,7 +27,14 @@ import { Icon } from "../../ui/controls/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
 import { type CardControls, CardDetails, CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
-import { type IncidentCard, chosenCard, isFirstCard, isGapPassing } from "./incident-cards.ts";
+import {
+  type IncidentCard,
+  chosenCard,
+  isFirstCard,
+  isGapPassing,
+  newestFirst,
+  shownTime,
+} from "./incident-cards.ts";
 import { wordedCards } from "./worded-cards.ts";
 import { FirstCard } from "./FirstCard.tsx";
 import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from "react";
@@ -64,7 +71,7 @@ export function CardList({ session }: { session: Session }) {
   const hasProblem = cards.some(isFirstCard);
   const hasFirst = hasProblem || needsAnswer(session.logs);
   const newest = cards.filter((group) => !isFirstCard(group)).slice(-most);
-  const listed = wordedCards(session, nameOf, newest).toReversed();
+  const listed = newestFirst(wordedCards(session, nameOf, newest));
   const { controls, tabStop } = useControls(session, listed, openId);
   const isByTest = Boolean(session.testFaults?.at(-1)?.cause);
   const calm = isLive && isConfirmed && !hasFirst ? calmSince(session) : undefined;
@@ -116,7 +123,7 @@ const isReading = ({ session }: AppState): boolean =>
 const viewedSession = ({ session, time }: AppState): unknown => time ?? session;
 
 function timeOf(card: IncidentCard, format: FormatInstant, session: Session): string {
-  const at = card.since ?? card.titleAt;
+  const at = shownTime(card);
   const time = `${dayOf(format, at, session)}${format(at)}`;
   if (card.cause.heardAfter !== undefined) return incidentsText.by(time);
   return card.since === undefined ? time : incidentsText.since(time);

@@ -25,7 +25,7 @@ export { INCIDENT_KINDS, WORST_FIRST, kindOf } from "./kinds.ts";
 export { type Absence, absenceSentence, absenceTitle } from "./kinds/absence.ts";
 export { electionIncident, electionSentence } from "./kinds/election.ts";
 export { type GapChanges, gapMembersText } from "./kinds/gap.ts";
-export { memberIncident } from "./kinds/member-event.ts";
+export { isJoin, memberIncident } from "./kinds/member-event.ts";
 export { type ProblemIncident, isProblem, problemIncident, worstProblem } from "./kinds/problem.ts";
 export type { SnapshotIncident } from "./kinds/snapshot.ts";
 export { LEADERSHIPS_LIMIT, type Leadership, Leaderships } from "./leaderships.ts";

@@ -6,7 +6,7 @@ import {
   LATE_REPORT_MS,
   originTraits,
 } from "../../../../stream/protocol/index.ts";
-import type { IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";
+import type { Incident, IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";
 import type { IncidentDetector } from "../incident-detector.ts";
 
 type MemberEventType = Exclude<Explanation["type"], "election">;
@@ -45,6 +45,10 @@ export const MEMBER_EVENT: IncidentKind<MemberIncident> = {
     return `${nameIn(incident, story.nameOf)} ${WORDS[event][1]}${span}.`;
   },
 };
+
+export function isJoin(incident: Incident): boolean {
+  return incident.type === "member-event" && incident.event === "added";
+}
 
 /** One that joins may have only an address at first, so its name is looked up later. */
 function nameIn({ node, uuid, event }: MemberIncident, names: NameOfUuid): string {
