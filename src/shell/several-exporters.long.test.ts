@@ -307,6 +307,25 @@ describe("addresses", () => {
     expect(state().advice).toContain("open b:10100, which took over");
   });
 
+  it("stop warning of a reload while the page's own daemon is back", () => {
+    const { send, socket, state, pass } = watch(["a", "b"]);
+    const keepAlive = (...hosts: readonly string[]): void => {
+      for (let second = 0; second < 40; second++) {
+        for (const host of hosts) send(host, stateOf(host));
+        pass(1_000);
+      }
+    };
+
+    keepAlive("a", "b");
+    for (const _ of ["first death", "second death"]) {
+      socket("a")?.close();
+      keepAlive("b");
+      expect(state().advice).toContain("open b:10100, which took over");
+      keepAlive("a", "b");
+      expect([watchedUrl(state()), state().advice]).toEqual([urlOf("b"), undefined]);
+    }
+  });
+
   it("from the daemon that served the page need no click", () => {
     // A relay, or a player of a stranger's recording, serves the page on another port.
     const visit = { servedExporter: `${urlOf("a")},${urlOf("b")}`, ownOrigin: "http://a:10101" };

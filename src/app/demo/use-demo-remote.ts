@@ -49,6 +49,7 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
         const response = await (command
           ? fetchFromServer(path + routeOf(command), { method: "POST" })
           : fetchFromServer(path));
+        if (store.getState().errorMessage === demoText.unreachable) store.getState().dismissError();
         if (!response.ok && response.status !== CONFLICT) return complain(await response.text());
 
         const { sentence, ...next } = (await response.json()) as DemoChoices;
