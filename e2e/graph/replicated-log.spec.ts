@@ -38,7 +38,7 @@ test("cells follow the playhead, and Enter replays a write @smoke", async ({
     ...FIVE.toReversed().map(({ uuid }) => nodechange("update", { uuid, raft: raft(4, 4) })),
   );
   await log.locator('[tabindex="0"]').focus();
-  for (const key of ["Right", "Right", "Right", "Down"]) await page.keyboard.press(`Arrow${key}`);
+  for (const key of ["Right", "Down"]) await page.keyboard.press(`Arrow${key}`);
   await expect(log.locator(":focus")).toHaveAccessibleName("entry 4, term 1, not committed");
   await page.getByRole("button", { name: "Back to live" }).click();
   await expect(log).toContainText("Committed up to 4.");
@@ -61,7 +61,7 @@ test("a committed entry is filled, an open one hollow, and both show that they c
   exporter.greeting = GREETING;
   await raftglass.open(exporter.address);
   const log = logOf(page);
-  const committed = log.getByRole("gridcell", { name: /^entry 3,/ }).first();
+  const committed = log.getByRole("gridcell", { name: /^entries 1 to 3,/ }).first();
   const open = log.getByRole("gridcell", { name: /^entry 4,/ }).first();
   const WHITE = "rgb(255, 255, 255)";
   await page.emulateMedia({ colorScheme: "light" });
@@ -137,7 +137,6 @@ test("a name that doesn't fit its cell can be read whole without a mouse", async
   await raftglass.open(exporter.address);
   const log = logOf(page);
   await log.locator('[tabindex="0"]').press("ArrowRight");
-  await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Enter");
   await expect(log.getByText(`Entry 3: ${labels[0]}`)).toBeInViewport({ ratio: 1 });
 

@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
+import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { type MemberLog, joined } from "../../core/stream/replicated-log/index.ts";
 import { logColumnsOf, headingOf } from "./columns.ts";
 import { logInView } from "./log-in-view.ts";
 
 /** Each log is a digit for each entry's term, or "?". */
-function headings(logs: readonly string[], followed?: number): string {
+function headings(logs: readonly string[], followed?: number, cameAt = 0): string {
   const members = logs.map((terms): [string, MemberLog] => {
     const runs = Array.from(terms, (term, at) => ({
       first: at + 1,
@@ -23,7 +24,8 @@ function headings(logs: readonly string[], followed?: number): string {
     ];
   });
 
-  return logColumnsOf({ members: new Map(members), committed: [] }, followed)
+  const unwatched = cameAt === 0 ? [] : [{ first: 1, last: cameAt }];
+  return logColumnsOf({ members: new Map(members), committed: [], unwatched }, followed)
     .map(headingOf)
     .join(" ");
 }
@@ -32,6 +34,17 @@ test("the newest six indexes are in view, from the first known term on", () => {
   expect(headings([""])).toBe("1 2 3 4 5 6");
   expect(headings(["111111111", "1"])).toBe("4 5 6 7 8 9");
   expect(headings(["??????11"])).toBe("7 8 9 10 11 12");
+});
+
+test("equal entries from before the viewer came are one block, until it leaves the view", () => {
+  const late = (logs: readonly string[], followed?: number) => headings(logs, followed, 9);
+  expect(late(["1".repeat(9)])).toBe("2–9 10 11 12 13 14");
+  expect(late(["1".repeat(14)])).toBe("2–9 10 11 12 13 14");
+  expect(late(["1".repeat(15)])).toBe("10 11 12 13 14 15");
+  expect(late([`${"?".repeat(9)}3`])).toBe("2–9 10 11 12 13 14");
+  expect(late(["111111222"])).toBe("2–6 7–9 10 11 12 13");
+  expect(late(["111111111", "11111"])).toBe("2–5 6–9 10 11 12 13");
+  expect(late(["1".repeat(9)], 7)).toBe("2–6 7 8–9 10 11 12");
 });
 
 test("a conflict stays in view while the other side goes on", () => {
@@ -77,4 +90,28 @@ test("of two overwritten entries, the newer one keeps a column", () => {
   });
   const columns = logColumnsOf({ members: new Map(members), committed: runs });
   expect(columns.map(headingOf).join(" ")).toBe("9 10–14 15 16 17 18");
+});
+
+test("a viewer finds a cluster's old entries as one block, and sees new ones singly", () => {
+  const { store, advance } = fakePage(undefined, 8_192);
+  const report = (at: number, last: number): void => {
+    const raft = {
+      term: 1,
+      lastLogIndex: last,
+      lastLogTerm: 1,
+      commitIndex: last,
+      logTerms: "1:1",
+    };
+    const nodes = [
+      { uuid: "a", state: "current|leader", raft },
+      { uuid: "b", state: "follower", raft },
+    ];
+    advance(at, JSON.stringify({ type: "state", data: { nodes } }));
+  };
+
+  report(0, 9);
+  report(1_000, 11);
+  const picture = logInView(store.getState());
+  if (picture?.type !== "cells") throw new Error("The log has no cells.");
+  expect(picture.columns.map(headingOf).join(" ")).toBe("1–9 10 11 12 13 14");
 });

@@ -1,6 +1,7 @@
 /**
- * Chooses which log indexes the grid's columns show. The newest entries always have their own. If
- * logs conflict, the columns begin at the conflict; during a replay, they surround the replayed entry.
+ * Chooses which log indexes the grid's columns show. The newest entries have their own, except that
+ * equal entries from before the viewer came share one. If logs conflict, the columns begin at the
+ * conflict; during a replay, they surround the replayed entry.
  */
 import {
   type LogColumn,
@@ -8,11 +9,12 @@ import {
   endsAround,
   joinColumns,
   nameIn,
+  nameText,
   termInRuns,
 } from "../../core/stream/replicated-log/index.ts";
 
 export const COLUMNS = 6;
-/** This many of the newest entries never share a column. */
+/** This many of the newest entries share no column during a conflict. */
 const NEWEST = 3;
 /** An overwritten entry keeps a column until the log has grown by this many entries, or terms. */
 const OVERWRITTEN_KEPT = { entries: 20, terms: 3 };
@@ -23,6 +25,7 @@ export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly 
 
   const firstKnown = Math.min(
     followed ?? newest,
+    ...(logs.unwatched ?? []).map(({ last }) => last),
     ...members.flatMap(({ runs }) => runs[0]?.first ?? []),
   );
 
@@ -31,7 +34,7 @@ export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly 
     firstKnown,
     (followed === undefined ? newest + 1 : followed + 3) - COLUMNS,
   );
-  if (followed !== undefined) return columnsFrom(start);
+  if (followed !== undefined) return columnsFrom(logs, start, followed);
 
   const overwritten = latestOverwritten(logs, newest);
   const conflicts = [firstConflict(logs), Math.min(...overwritten.map(({ first }) => first))];
@@ -40,7 +43,10 @@ export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly 
 
   // An overwritten log may have been longer than any is now.
   const formerEnd = Math.max(...overwritten.map(({ last }) => last));
-  return columnsFrom(Math.max(start, Math.min(formerEnd + 1 - COLUMNS, from, newest + 1 - NEWEST)));
+  return columnsFrom(
+    logs,
+    Math.max(start, Math.min(formerEnd + 1 - COLUMNS, from, newest + 1 - NEWEST)),
+  );
 }
 
 /** The entries that were overwritten last, while that is still news. */
@@ -55,8 +61,28 @@ function latestOverwritten({ members }: ReplicatedLogs, newest: number): readonl
   return recent.filter(({ last }) => last >= latest);
 }
 
-function columnsFrom(start: number): readonly LogColumn[] {
-  return Array.from({ length: COLUMNS }, (_, at) => ({ first: start + at, last: start + at }));
+/** One column for each entry from `start` on, and one for each run of equal, unwatched entries. */
+function columnsFrom(logs: ReplicatedLogs, start: number, followed?: number): readonly LogColumn[] {
+  const { members, unwatched = [] } = logs;
+  const standsOut = (index: number): boolean =>
+    index === followed ||
+    [...members.values()].some(({ runs }) =>
+      nameText(nameIn(logs, { index, term: termInRuns(runs, index) ?? 0 })),
+    );
+  const inView = Array.from({ length: COLUMNS }, (_, at) => start + at);
+  const ends = [...edgesOf(logs), ...endsAround([...unwatched, ...inView.filter(standsOut)])];
+
+  let next = start;
+  return inView.map(() => {
+    const column = unwatched.some(({ first, last }) => first <= next && next <= last)
+      ? {
+          first: Math.max(...ends.filter((end) => end < next)) + 1,
+          last: Math.min(...ends.filter((end) => end >= next)),
+        }
+      : { first: next, last: next };
+    next = column.last + 1;
+    return column;
+  });
 }
 
 /**

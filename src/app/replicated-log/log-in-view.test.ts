@@ -35,7 +35,7 @@ it("says how far a peer is behind, if its entries are out of view", () => {
 });
 
 it("doesn't use the match indexes of an earlier leadership", () => {
-  const rows = ["ccoaaa", "uuuuuu", "uuuuuu"];
+  const rows = ["coaaaa", "uuuuuu", "uuuuuu"];
   expect(rowsAfter(["leader", "follower"], LOG, ...MATCHED)).toEqual(rows);
   expect(rowsAfter(["leader", "follower", "leader"], LOG, ...MATCHED)).toEqual(rows);
 });

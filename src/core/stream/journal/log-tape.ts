@@ -63,6 +63,7 @@ export const CELL_MEMBERS_LIMIT = 9;
  */
 export const TAPE_LIMIT = 100_000;
 const CHUNK_WEIGHT = 2_048;
+const UNWATCHED_LIMIT = 8;
 const UNANSWERED_LIMIT = 16;
 const ID_LIMIT = 256;
 /** A snapshot may be sent in many calls. Only one of them is stored per this interval. */
@@ -78,7 +79,11 @@ export class LogTape {
   /** Whether any member has reported an index. Nothing is kept until then. */
   hasIndexes = false;
   hasSnapshots = false;
+  /** The newest ranges of entries that were appended before the stream began, or in a gap of it. */
+  unwatched: readonly { readonly first: number; readonly last: number }[] = [];
   readonly #members = new Map<string, TapedMember>();
+  #firstAt: Instant | undefined;
+  #highestIndex = 0;
   #weight = 0;
   #gapAt: Instant | undefined;
 
@@ -98,6 +103,11 @@ export class LogTape {
       const { lastLogIndex, matchIndex, commitIndex } = report.raft;
       this.hasIndexes ||= (lastLogIndex ?? matchIndex ?? commitIndex) !== undefined;
       this.#add(report, 1 + (report.raft.lastEntries?.length ?? 0));
+
+      if (lastLogIndex !== undefined && !originTraits(origin).isSimulation) {
+        this.#firstAt ??= at;
+        this.#noteEnd(lastLogIndex, at === this.#firstAt || isAfterGap);
+      }
 
       if (known !== undefined) {
         known.report = report;
@@ -166,6 +176,19 @@ export class LogTape {
     this.next = first + facts.length;
     this.cuts += 1;
     this.#members.clear();
+  }
+
+  #noteEnd(last: number, isUnwatched: boolean): void {
+    if (last <= this.#highestIndex) return;
+
+    if (isUnwatched) {
+      const adjacent = this.unwatched.find((range) => range.last === this.#highestIndex);
+      const others = this.unwatched.filter((range) => range !== adjacent);
+      const first = adjacent?.first ?? this.#highestIndex + 1;
+      this.unwatched = [...others, { first, last }].slice(-UNWATCHED_LIMIT);
+    }
+
+    this.#highestIndex = last;
   }
 
   #onSnapshot(

@@ -1,6 +1,7 @@
 /** The members' logs at one instant, and what they say about one entry. */
 import type { Instant } from "../../base/index.ts";
 import type { EntryName } from "../protocol/index.ts";
+import type { LogColumn } from "./log-columns.ts";
 import { type TermRun, termInRuns } from "./term-runs.ts";
 
 /** Identifies an entry by its index and the term of the leader that appended it. */
@@ -51,6 +52,8 @@ export interface ReplicatedLogs {
   readonly committed: readonly TermRun[];
   /** What the source calls the newest entries. Read it with `nameIn`. */
   readonly names?: ReadonlyMap<string, EntryName>;
+  /** The entries that were appended before the stream began, or in a gap of it. */
+  readonly unwatched?: readonly LogColumn[];
 }
 
 export interface LogSlot {

@@ -57,6 +57,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
       return this.#view.update({
         type: "cells",
         ...reader.partialLogs.addedTo(reader.logs.lastKnownLogs(at)),
+        unwatched: logTape.unwatched,
       });
     }
 
@@ -69,7 +70,8 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
       typeof moment === "number"
         ? [moment, factsUntil(this.#journal.logTape, moment)]
         : [moment.at, moment.order + 1];
-    return this.#readerAt(count)?.logs.logs(at) ?? NO_LOGS;
+    const logs = this.#readerAt(count)?.logs.logs(at);
+    return logs === undefined ? NO_LOGS : { ...logs, unwatched: this.#journal.logTape.unwatched };
   }
 
   lastLostWrite(at = this.#now): SettledWrites | undefined {
