@@ -319,6 +319,34 @@ test("the legend has room for all that an election draws, and keeps it", async (
   expect(spilled).toBe(0);
 });
 
+test("a real cluster's legend forgets a mark a minute after it was last drawn", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const row = page.locator(".legend-recent");
+  const passSeconds = async (seconds: number): Promise<void> => {
+    for (let passed = 0; passed < seconds; passed += 2) {
+      exporter.send(later(2_000), ...heartbeats());
+    }
+    await expect(row).toContainText("heartbeat");
+  };
+
+  await raftglass.show(exporter.address);
+  exporter.send(...heartbeats(), event(SECOND, THIRD, "request-vote"));
+  await expect(row).toContainText("request-vote");
+  await passSeconds(40);
+  exporter.send(event(THIRD, FIRST, "install-snapshot"));
+  await expect(row).toContainText("install-snapshot");
+  await expect(row).toContainText("request-vote");
+
+  await expect(async () => {
+    await passSeconds(10);
+    await expect(row).not.toContainText("request-vote", { timeout: 600 });
+  }).toPass({ intervals: [0] });
+  await expect(row).toContainText("heartbeat");
+});
+
 test("in a full legend, marks that are over give way to one that is drawn", async ({
   page,
   raftglass,

@@ -16,6 +16,7 @@ const ACTION_IDS = [
   "messages",
   "incidents",
   "timeline",
+  "legend",
 ] as const;
 
 export interface OverflowAction {

@@ -1,5 +1,5 @@
 /**
- * The legend row below the graph. It explains the kinds of message seen so far, the rings of a large
+ * The legend row below the graph. It explains the kinds of message seen lately, the rings of a large
  * cluster, and what was cut from the names.
  */
 import { useCallback, useId, useRef, useState, useSyncExternalStore } from "react";
@@ -10,10 +10,12 @@ import type { StageControls } from "../../store/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
+import { OverflowButton } from "../../ui/OverflowButton.tsx";
 import { LegendSigns } from "./LegendSigns.tsx";
 import { type LegendEntry, noteEntry } from "./legend-entries.ts";
 import { Legend } from "./Legend.tsx";
-import { type Marks, marksInView, steadyEntries } from "./steady-entries.ts";
+import { type Marks, keyOf, marksInView, steadyEntries } from "./steady-entries.ts";
+import { useForgetting } from "./use-forgetting.ts";
 import { useRowOrder } from "./use-row-order.ts";
 
 const text = pictureText.legend;
@@ -42,21 +44,22 @@ export function LegendRow({ stage }: { stage: StageControls }) {
         <PacketsNote stage={stage} />
         <SharedNames />
         <ResetLayout stage={stage} />
-        <Button
+        <OverflowButton
           ref={button}
           className="legend-toggle line"
           aria-expanded={isOpen}
           aria-controls={isOpen ? id : undefined}
-          onClick={() => setOpen(!isOpen)}
-        >
-          {text.open}
-        </Button>
+          action={{ id: "legend", label: text.open, onChoose: () => setOpen(!isOpen) }}
+        />
       </div>
     </>
   );
 }
 
-/** Names a kind as soon as its first packet is drawn, and keeps it for the session. */
+/**
+ * Names a kind as soon as its first packet is drawn. A real cluster's row forgets it a minute after
+ * its last one; a demo's or a simulation's keeps it.
+ */
 function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
   const marks = useMarksInView(stage);
   const origin = useAppStore(({ cluster }) => cluster.origin);
@@ -67,11 +70,22 @@ function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
   const entries = isSlow ? before : steadyEntries(before, marks.listed, originTraits(origin));
   if (!isSame(entries, before)) setListed({ source, entries });
 
+  const { isDemo, isSimulation } = originTraits(origin);
+  useForgetting(
+    isDemo || isSimulation ? NO_ENTRIES : before,
+    isSlow ? NO_ENTRIES : marks.listed,
+    (key) =>
+      setListed((old) => ({
+        ...old,
+        entries: old.entries.filter((entry) => keyOf(entry) !== key),
+      })),
+  );
+
   const row = useRef<HTMLSpanElement>(null);
   // Slow motion has a row of its own, which leaves the live one as it was.
   const ordered = useRowOrder(row, {
     source,
-    isDemo: originTraits(origin).isDemo,
+    isDemo,
     entries: isSlow ? NO_ENTRIES : before,
     marks,
   });
