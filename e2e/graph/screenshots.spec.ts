@@ -98,6 +98,10 @@ for (const viewport of SIZES) {
       // In one frame: who comes later finds its place at the rim.
       exporter.greeting = [`[${messages.join()}]`];
       await raftglass.show(exporter.address, 6);
+      // On a phone the panel covers the picture.
+      if (viewport.width < 600) {
+        await page.getByRole("button", { name: pageText.panels.hide }).click();
+      }
       await steady(page);
 
       // Far from both ends of a step of fading.

@@ -104,7 +104,7 @@ test("a problem that is over keeps its evidence, and has no next step", async ({
   await expect(card).not.toContainText(DISK.next.check);
 });
 
-test("on a phone the card comes before the graph, with its lines folded away", async ({
+test("on a phone a live problem leaves the graph its room, and its card is in the sheet", async ({
   page,
   raftglass,
   exporter,
@@ -113,13 +113,11 @@ test("on a phone the card comes before the graph, with its lines folded away", a
   exporter.greeting = [state(...cluster(7)), report(DISK)];
   await raftglass.open(exporter.address);
   const card = firstCard(page);
+  await expect(raftglass.summary).toContainText("node-3");
+  await expect(card).toHaveCount(0);
+  await raftglass.tab("Incidents");
   await expect(card).toContainText(problemsText.othersUp(6));
-  await expect(card).toBeInViewport({ ratio: 1 });
-  const above = await card.boundingBox();
-  const below = await raftglass.graph.boundingBox();
-  expect(below?.y).toBeGreaterThan((above?.y ?? 0) + (above?.height ?? Infinity));
-  await expect(card).not.toContainText("no space left");
-  await card.getByRole("button", { name: problemsText.unfold(0, "API fields") }).click();
+  await expect(card.getByRole("heading", { level: 3 }).first()).toBeInViewport({ ratio: 1 });
   await expect(card).toContainText("no space left");
   await expectAccessible(page, 200, "the first card on a phone");
 });
@@ -143,6 +141,19 @@ test("opened logs end in the problem, and its quoted line opens in the log", asy
   await firstCard(page).getByRole("button", { name: "a.log:2" }).click();
   const shown = page.getByRole("region", { name: logsText.around }).locator("[aria-current=true]");
   await expect(shown).toContainText("NOSPACE");
+
+  await test.step("on a phone the card comes before the graph", async () => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    const card = page.locator(".answer");
+    await expect(card).toBeInViewport({ ratio: 1 });
+    const above = await card.boundingBox();
+    const below = await plain.graph.boundingBox();
+    expect(below?.y).toBeGreaterThan((above?.y ?? 0) + (above?.height ?? Infinity));
+    await plain.tab("Nodes");
+    const panel = page.getByRole("complementary", { name: "Panels" });
+    await page.evaluate(() => document.documentElement.scrollTo(0, 0));
+    await expect(panel).toBeInViewport({ ratio: 0.99 });
+  });
 });
 
 test("a card's title doesn't break inside a name", async ({ page, raftglass, exporter }) => {

@@ -152,15 +152,12 @@ test("a lost write opens from a link, the sentence and the log, and can be share
   await expect.poll(copied).toMatch(/write=47-3&step=\d+-\w+/);
 
   const phone = another.page;
-  const current = phone.locator("[aria-current=step]");
   await phone.setViewportSize({ width: 390, height: 664 });
   await phone.goto(await copied());
   await expect(sentenceOf(phone)).toContainText("The write is lost: host-2’s entry 47");
   await expect(phone.getByRole("grid", { name: "Replicated log" })).toBeInViewport({ ratio: 1 });
-  await expect(current).toBeInViewport({ ratio: 0.95 });
   await expect(button(phone, text.again)).toBeInViewport({ ratio: 0.95 });
-  await current.press("Home");
-  await expect(current).toContainText("host-1 passes a write");
-  await expect(current).toBeFocused();
-  await expect(current).toBeInViewport({ ratio: 0.95 });
+  await button(phone, text.again).press("Home");
+  await expect(sentenceOf(phone)).toContainText("host-1 passes a write");
+  await expect(phone.getByText(/step 1 of \d+/)).toBeInViewport({ ratio: 0.95 });
 });

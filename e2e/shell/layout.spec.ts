@@ -4,6 +4,7 @@ import { demoText } from "../../src/app/demo/demo.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
+import { chooseView } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { findIntersections, findLayoutFaults } from "../support/on-top.ts";
 import { STATES } from "../support/page-states.ts";
@@ -52,20 +53,6 @@ test("the graph keeps its room until a problem lasts", async ({
   await expect(incidents).toBeFocused();
   await incidents.press("Enter");
   await expect(panel.getByRole("tab", { name: "Incidents" })).toBeFocused();
-});
-
-test("on a phone, the legend's button has its whole label inside the row", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
-  await raftglass.open(exporter.address);
-  const button = page.getByRole("button", { name: "Full legend" });
-
-  for (const width of [320, 360, 390]) {
-    await page.setViewportSize({ width, height: 664 });
-    await expect(button).toBeInViewport({ ratio: 1 });
-  }
 });
 
 test("a recording has the panel, and the host field leads on to live", async ({
@@ -130,9 +117,6 @@ const WINDOWS = [
   { width: 390, height: 664, hasBoth: false },
 ];
 
-const viewButton = (page: Page, name: string) =>
-  page.locator(".view-switch").getByRole("button", { name, exact: true });
-
 /** What reaches beyond the window, and the parts of the log that reach beyond their place. */
 function overflowsIn(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
@@ -154,7 +138,7 @@ async function expectWhole({ page, graph }: Raftglass, state: string): Promise<v
     await page.setViewportSize({ width, height });
     for (const view of hasBoth ? ["both"] : ["Log", "Graph"]) {
       const message = `${state}, ${width}x${height}, ${view}`;
-      if (!hasBoth) await viewButton(page, view).click();
+      if (!hasBoth) await chooseView(page, view);
       await expect(graph, message).toBeVisible({ visible: view !== "Log" });
       await expect(log.locator(".log-grid").getByRole("row"), message).toHaveCount(
         view === "Graph" ? 0 : 5,
@@ -212,7 +196,7 @@ test("a small window shows the demo's graph or its log, whole", async ({ page })
   await expect(sentence).toContainText("lost");
   const watch = raftglass.summary.getByRole("button", { name: /slow motion/ });
   await watch.press("Enter");
-  await expect(viewButton(page, "Log")).toHaveAttribute("aria-pressed", "true");
+  await expect(page.getByRole("region", { name: "Replicated log" })).toBeVisible();
   await expectWhole(raftglass, "a write's replay");
   await page.getByRole("button", { name: "Back to live" }).press("Escape");
   await expect(watch).toBeFocused();

@@ -1,6 +1,7 @@
 /** The latest messages beside the graph, the Messages button, and a row's JSON. */
 import { axeFinds } from "../support/axe.ts";
 import { Exporter } from "../support/exporter.ts";
+import { chooseInHeader } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { findIntersections, findLayoutFaults } from "../support/on-top.ts";
 import {
@@ -59,7 +60,7 @@ test("the keyboard opens a row, folds the pane and reaches all messages", async 
   await expect(pane).toBeFocused();
 });
 
-test("nothing is covered at any size, and a phone has the button", async ({
+test("nothing is covered at any size, and a phone has them in its menu", async ({
   page,
   raftglass,
   exporter,
@@ -80,7 +81,7 @@ test("nothing is covered at any size, and a phone has the button", async ({
     await expect.poll(wrongs).toEqual([]);
   }
 
-  await page.getByRole("button", { name: "Messages", exact: true }).click();
+  await chooseInHeader(page, "Messages");
   await expect(raftglass.feed.first()).toBeInViewport();
   await raftglass.feed.first().click();
   await expect(page.getByRole("dialog")).toBeInViewport({ ratio: 1 });

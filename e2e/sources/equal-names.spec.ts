@@ -1,5 +1,6 @@
 /** Members with equal names are told apart all over the page. */
 import { Exporter } from "../support/exporter.ts";
+import { chooseInHeader } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { UUIDS, event, node, state } from "../support/wire.ts";
 
@@ -46,7 +47,7 @@ test.describe("in the lists of messages", () => {
     ]);
 
     await page.setViewportSize({ width: 360, height: 640 });
-    await page.getByRole("button", { name: "Messages", exact: true }).click();
+    await chooseInHeader(page, "Messages");
     await expectWholeEnds();
     await exporter.kill();
   });

@@ -69,3 +69,14 @@ export async function changeSource(page: Page): Promise<void> {
   await sourceMenu(page).click();
   await page.getByRole("menuitem", { name: headerText.source.change }).click();
 }
+
+/** Chooses “Graph”, “Log” or “Sequence”. A phone has them in a menu. */
+export async function chooseView(page: Page, name: string): Promise<void> {
+  const views = page.getByRole("group", { name: "View", exact: true });
+  if ((page.viewportSize()?.width ?? Infinity) > 600) {
+    return views.getByRole("button", { name, exact: true }).click();
+  }
+
+  await views.getByRole("button", { name: "View" }).click();
+  await page.getByRole("menuitemcheckbox", { name, exact: true }).click();
+}

@@ -84,6 +84,8 @@ export function findLayoutFaults(
         window.scrollTo(0, 0);
         const graph = document.querySelector(`[role=application][aria-label="${graphName}"]`);
         if (graph === null || !graph.checkVisibility()) return;
+        // A phone's panel opens over the picture.
+        if (document.querySelector(".has-sheet > .panel")?.checkVisibility()) return;
 
         const box = graph.getBoundingClientRect();
         for (const uuid of uuids) {

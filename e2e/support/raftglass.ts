@@ -130,9 +130,11 @@ export class Raftglass {
   /** Waits for the parts that come late: a server may stop after that. */
   async complete(): Promise<void> {
     await expect(this.page.getByRole("region", { name: "Time", exact: true })).toBeVisible();
-    await expect(this.page.getByRole("group", { name: "View", exact: true })).toBeVisible();
-    const legend = this.page.getByRole("button", { name: pictureText.legend.open });
-    await expect(legend).toBeVisible();
+    // A phone has the legend's button in a menu, and its panel may cover the view switch.
+    const views = this.page.getByRole("group", { name: "View", exact: true, includeHidden: true });
+    await expect(views).toBeAttached();
+    const legend = { name: pictureText.legend.open, includeHidden: true };
+    await expect(this.page.getByRole("button", legend)).toBeAttached();
     await expect(this.page.getByRole("slider", { name: timelineText.label })).toBeVisible();
   }
 

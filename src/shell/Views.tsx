@@ -3,7 +3,7 @@
  * the latest messages.
  */
 import { eventsText } from "../app/panels/events/events.text.ts";
-import { LatestPane, MessagesButton, useLatestPane } from "../app/panels/events/index.ts";
+import { LatestPane, useLatestPane } from "../app/panels/events/index.ts";
 import { setLogFolded } from "../app/replicated-log/log-visibility.ts";
 import { useLogVisibility } from "../app/replicated-log/use-log-visibility.ts";
 import { ViewSwitch, setViewMode, useSequenceSettings } from "../app/sequence/index.ts";
@@ -18,7 +18,6 @@ export function Views() {
   const { store, actions } = usePage();
   const isReplayingWrite = useAppStore((state) => writeInView(state) !== undefined);
   const stageOnly = useAppStore((state) => state.stageOnly);
-  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const view = useSequenceSettings(({ viewMode }) => viewMode);
   const log = useLogVisibility(view);
   const latest = useLatestPane(!log.isAvailable && !log.isSmall && view === "graph");
@@ -43,15 +42,11 @@ export function Views() {
         // Keep the switch while a write is replayed in a small window: it is the only way to the
         // graph.
         isHidden={stageOnly && !(log.isSmall && isReplayingWrite)}
-        isGraphReplaced={log.isAlone}
         onSwitch={() => log.choose(false)}
         afterGraph={
-          log.isAvailable &&
-          log.isSmall && (
-            <Button aria-pressed={log.isAlone} onClick={showAlone}>
-              {pageText.log}
-            </Button>
-          )
+          log.isAvailable && log.isSmall
+            ? { id: "log", label: pageText.log, isChecked: log.isAlone, onChoose: showAlone }
+            : undefined
         }
       >
         {log.isAvailable && !log.isSmall && (
@@ -71,7 +66,6 @@ export function Views() {
           </Button>
         )}
       </ViewSwitch>
-      {!stageOnly && !isSlow && <MessagesButton place="switch" />}
       {latest.eventLog && !latest.isFolded && (
         <ErrorBoundary>
           <LatestPane eventLog={latest.eventLog} onFold={latest.toggle} />

@@ -9,7 +9,14 @@ import { StepSummary, Summary } from "../app/summary/Summary.tsx";
 import { useExplainedLine, ConnectionAdvice } from "../app/incidents/alarms/index.ts";
 import { Header } from "../app/header/Header.tsx";
 import { passFocusOn } from "../app/ui/pass-focus-on.ts";
-import { useConnection, usePageKey, useReturnFocus, useAppStore } from "../app/ui/page/index.ts";
+import { useIsPhone } from "../app/ui/phone.ts";
+import {
+  useActions,
+  useConnection,
+  usePageKey,
+  useReturnFocus,
+  useAppStore,
+} from "../app/ui/page/index.ts";
 import { allProblems, sourceKey } from "../app/store/index.ts";
 import { StageView } from "../app/graph/StageView.tsx";
 import { EventsTab, MessageDialog } from "../app/panels/events/index.ts";
@@ -53,11 +60,17 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const logs = useAppStore(selectOpenedLogs);
   const urlToConfirm = useAppStore((state) => state.urlToConfirm);
 
-  // Only a problem that the source reports gets a card above the picture. Those that we find are
-  // shown in the graph, and a card would push the graph off a phone's screen.
-  const hasProblem = useAppStore((state) =>
-    allProblems(state).some(({ until, isObserved }) => until === undefined && !isObserved),
+  // A phone shows the answer of logs or a recording above the picture. A live exporter's picture
+  // keeps its room, and so does one whose problems we have found ourselves, since it draws them.
+  const hasProblem = useAppStore(
+    (state) =>
+      (logs !== undefined || state.session?.name.type === "recording") &&
+      allProblems(state).some(({ until, isObserved }) => until === undefined && !isObserved),
   );
+  const isPhone = useIsPhone();
+  const { setPanelAsSheet } = useActions();
+  useLayoutEffect(() => setPanelAsSheet(isPhone), [setPanelAsSheet, isPhone]);
+
   const isSimulation = useAppStore((state) => state.simulation !== undefined);
   const { isStale } = useConnection();
   const [stage, setStage] = useState<Stage | undefined>(undefined);
@@ -73,7 +86,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
   }, []);
-  const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}`;
+  const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}${isPhone ? " has-sheet" : ""}`;
 
   return (
     <div
@@ -84,7 +97,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
       </a>
       {!isSlow && <DemoSkipLink />}
       <Top stage={stage} onSource={() => setChoosing(true)} onHelp={props.onHelp} />
-      {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && !isSlow && (
+      {(hasProblem || needsAnswer(logs)) && (isPanelOpen || isPhone) && !stageOnly && !isSlow && (
         <ErrorBoundary>
           <FirstCard isAbovePicture />
         </ErrorBoundary>

@@ -43,11 +43,15 @@ export function MoreMenu(props: MoreMenuProps) {
 
 /** The actions whose own buttons have no room on a narrow page. */
 function overflowGroups(store: AppStore): readonly MenuGroup[] {
-  // The buttons for the incidents and the timeline make room for the demo's buttons. If they are
-  // hidden for another reason, such as slow motion, their actions don't apply.
-  const showsDemoButtons = isVisible(document.querySelector(".demo-actions"));
-  const items = hiddenActions(store).filter(
-    ({ id }) => showsDemoButtons || (id !== "incidents" && id !== "timeline"),
+  // These buttons also vanish with the part that they belong to, as in slow motion. Their actions
+  // then don't apply.
+  const parts: Readonly<Record<string, string>> = {
+    incidents: ".demo-actions",
+    timeline: ".time",
+    legend: ".legend-row",
+  };
+  const items = hiddenActions(store).filter(({ id }) =>
+    isVisible(document.querySelector(parts[id] ?? "body")),
   );
   return items.length === 0 ? [] : [{ items }];
 }

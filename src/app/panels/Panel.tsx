@@ -33,10 +33,7 @@ export function Panel(props: { tab: PanelTab; children: ReactNode }) {
   const fold = (): void => {
     flushSync(() => actions.setPanelOpen(false));
     document.querySelector<HTMLElement>(".to-incidents")?.focus();
-    // Of the two buttons, the one that is hidden ignores the focus.
-    if (tab === "events") {
-      for (const button of document.querySelectorAll<HTMLElement>(".to-messages")) button.focus();
-    }
+    if (tab === "events") document.querySelector<HTMLElement>(".to-messages")?.focus();
   };
 
   return (

@@ -1,5 +1,5 @@
 /** The switch between graph, sequence and both; the sequence is loaded on first use. */
-import { Fragment, type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { sequenceText } from "./sequence.text.ts";
@@ -12,7 +12,10 @@ import {
   setViewMode,
   useSequenceSettings,
 } from "./sequence-settings.ts";
-import { Button } from "../ui/controls/index.ts";
+import { Button, Icon } from "../ui/controls/index.ts";
+import { MenuButton } from "../ui/MenuButton.tsx";
+import type { MenuItem } from "../ui/MenuList.tsx";
+import { useIsUprightPhone } from "../ui/phone.ts";
 
 const SequenceView = lazyPart(async () => (await import("./SequenceView.tsx")).SequenceView);
 
@@ -20,9 +23,8 @@ interface ViewSwitchProps {
   /** Whether “Both” gets a button. Links and the keyboard can choose that view either way. */
   readonly offersBoth: boolean;
   readonly isHidden: boolean;
-  /** The button of another view that can take the graph's place. */
-  readonly afterGraph: ReactNode;
-  readonly isGraphReplaced: boolean;
+  /** Another view that can take the graph's place. */
+  readonly afterGraph: MenuItem | undefined;
   /** Called when the viewer chooses the graph, the sequence or both. */
   readonly onSwitch: () => void;
   readonly children: ReactNode;
@@ -31,6 +33,7 @@ interface ViewSwitchProps {
 export function ViewSwitch(props: ViewSwitchProps) {
   const viewMode = useSequenceSettings((state) => state.viewMode);
   const source = useAppStore(sourceKey);
+  const isMenu = useIsUprightPhone();
   const group = useRef<HTMLDivElement>(null);
 
   const switchTo = (mode: typeof viewMode): void => {
@@ -51,29 +54,46 @@ export function ViewSwitch(props: ViewSwitchProps) {
     return () => void delete main.dataset["view"];
   }, [viewMode]);
 
+  const views = VIEW_MODES.filter(
+    (mode) => mode !== "both" || mode === viewMode || props.offersBoth,
+  ).flatMap((mode): readonly MenuItem[] => {
+    const view = {
+      id: mode,
+      label: sequenceText.viewModes[mode],
+      isChecked: viewMode === mode && props.afterGraph?.isChecked !== true,
+      onChoose: () => switchTo(mode),
+    };
+    return mode === "graph" && props.afterGraph ? [view, props.afterGraph] : [view];
+  });
+
   return (
     <>
       {viewMode !== "graph" && <SequenceView key={source} />}
       <div
         ref={group}
-        className="view-switch switch"
+        className={isMenu ? "view-switch switch view-menu" : "view-switch switch"}
         role="group"
         aria-label={sequenceText.view}
         hidden={props.isHidden}
       >
-        {VIEW_MODES.filter((mode) => mode !== "both" || mode === viewMode || props.offersBoth).map(
-          (mode) => (
-            <Fragment key={mode}>
-              <Button
-                aria-pressed={viewMode === mode && !props.isGraphReplaced}
-                aria-keyshortcuts={shortcutOf(PAGE_KEYS, "nextViewMode")}
-                onClick={() => switchTo(mode)}
-              >
-                {sequenceText.viewModes[mode]}
-              </Button>
-              {mode === "graph" && props.afterGraph}
-            </Fragment>
-          ),
+        {isMenu ? (
+          <MenuButton name={sequenceText.view} groups={[{ items: views }]} isDetached>
+            {sequenceText.view}
+            <Icon name="down" />
+          </MenuButton>
+        ) : (
+          views.map((view) => (
+            <Button
+              key={view.id}
+              aria-pressed={view.isChecked}
+              aria-keyshortcuts={
+                view === props.afterGraph ? undefined : shortcutOf(PAGE_KEYS, "nextViewMode")
+              }
+              onClick={view.onChoose}
+            >
+              {view.label}
+            </Button>
+          ))
         )}
         {props.children}
       </div>

@@ -67,3 +67,17 @@ it("gives the replicated log's room to the panel only on request", () => {
   getState().holdPanelBack(true);
   expect(getState().panelOpen).toBe(true);
 });
+
+it("opens a phone's sheet only on request, and gives a wide window its panel back", () => {
+  const { getState } = createAppStore();
+  getState().setPanelAsSheet(true);
+  getState().fitPanelTo({ type: "recording", title: "A file" });
+  getState().suggestPanel();
+  expect(getState().panelOpen).toBe(false);
+  getState().setPanelAsSheet(false);
+  expect(getState().panelOpen).toBe(true);
+  getState().setPanelAsSheet(true);
+  expect(getState().panelOpen).toBe(false);
+  getState().setTab("nodes");
+  expect(getState().panelOpen).toBe(true);
+});

@@ -8,6 +8,9 @@
  * - A problem that lasts opens it (`suggestPanel`).
  * - If the page opened it, the page closes it when the replicated log needs the room
  *   (`holdPanelBack`).
+ *
+ * On a phone the panel is a sheet that covers the picture, so it opens only when it is asked for
+ * there and then (`setPanelAsSheet`).
  */
 import type { Instant } from "../../../core/base/index.ts";
 import type { LogLinePlace } from "../session-logs.ts";
@@ -46,6 +49,8 @@ export interface PanelActions {
   suggestPanel: () => void;
   /** Keeps the panel from opening by itself, while the replicated log needs the room. */
   holdPanelBack: (isHeld: boolean) => void;
+  /** Closes the panel when it becomes a sheet, and opens it again when it has a place of its own. */
+  setPanelAsSheet: (isSheet: boolean) => void;
   /** Opens the panel for files and closes it otherwise, unless the viewer chose differently. */
   fitPanelTo: (source: SourceName) => void;
   /** Opens the card with that id, or else the one at that instant; `undefined` closes it. */
@@ -85,6 +90,10 @@ export function createPanelSlice(
   let isOpenedByPage = false;
   /** The panel was closed until a node's details were shown. */
   let isOnlyForInspector = false;
+  /** The page's address asked for a tab of the open source. */
+  let isOpenedByLink = false;
+  /** Set while the panel is a sheet. */
+  let sheet: { readonly wasOpen: boolean } | undefined;
 
   return (set, get) => ({
     ...PANEL_RESET,
@@ -111,6 +120,7 @@ export function createPanelSlice(
       isOpenedByPage = false;
       isOnlyForInspector = false;
 
+      sheet &&= { wasOpen: false };
       wantsOpen[sourceKind ?? "live"] = panelOpen;
       storage?.savePanelOpen(sourceKind ?? "live", panelOpen);
       set({ panelOpen });
@@ -120,7 +130,7 @@ export function createPanelSlice(
 
       // An exercise's task is in the panel, so opening an exercise counts as asking for the panel.
       isOpenedByPage = get().exercise === undefined;
-      const isHeldBack = isOpenedByPage && isRoomNeeded;
+      const isHeldBack = isOpenedByPage && (isRoomNeeded || sheet !== undefined);
       if (!isHeldBack) set({ tab: "incidents", panelOpen: true });
     },
     holdPanelBack(isHeld) {
@@ -128,17 +138,27 @@ export function createPanelSlice(
       const isCardOpen = get().incidentAt !== undefined;
       if (isHeld && isOpenedByPage && !isCardOpen) set({ panelOpen: false });
     },
+    setPanelAsSheet(isSheet) {
+      if (isSheet === (sheet !== undefined)) return;
+
+      const { panelOpen, exercise } = get();
+      const isAsked = isOpenedByLink || exercise !== undefined;
+      const isOpen = isSheet ? panelOpen && isAsked : panelOpen || sheet?.wasOpen === true;
+      sheet = isSheet ? { wasOpen: panelOpen } : undefined;
+      set({ panelOpen: isOpen });
+    },
     fitPanelTo(source) {
       const kind = source.type === "recording" ? "files" : "live";
       if (kind === sourceKind) return;
 
       // A link can ask for a tab before its source is open.
-      const isOpenedByLink = sourceKind === undefined && get().panelOpen;
+      isOpenedByLink = sourceKind === undefined && get().panelOpen;
       sourceKind = kind;
       isOpenedByPage = !isOpenedByLink && wantsOpen[kind] === undefined;
 
-      const isOpenByDefault = kind === "files";
-      set({ panelOpen: isOpenedByLink || (wantsOpen[kind] ?? isOpenByDefault) });
+      const isWanted = wantsOpen[kind] ?? kind === "files";
+      sheet &&= { wasOpen: isWanted };
+      set({ panelOpen: isOpenedByLink || (isWanted && sheet === undefined) });
     },
     openIncident(incidentAt, cardId) {
       if (incidentAt === undefined) {
