@@ -1,6 +1,6 @@
 /** axe-core finds nothing in any view: both themes, desk and telephone, usual and large text. */
 import type { Locator } from "@playwright/test";
-import { changeSource, chooseInHeader, playButton } from "../support/find.ts";
+import { changeSource, chooseInHeader, chooseView, playButton } from "../support/find.ts";
 import { LOOKS, expectAccessible } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import type { Exporter } from "../support/exporter.ts";
@@ -34,6 +34,7 @@ function isUncovered(element: Locator): Promise<void> {
 for (const { viewport, colorScheme, text } of LOOKS) {
   test.describe(`${viewport.width} pixels wide, ${colorScheme}, text at ${text} %`, () => {
     test.use({ viewport, colorScheme });
+    const isPhone = viewport.width < 600;
 
     const look = async ({ page }: Raftglass, view: string): Promise<void> => {
       await expect(page.locator("main:not(.needs-server)")).toHaveCount(1);
@@ -81,12 +82,17 @@ for (const { viewport, colorScheme, text } of LOOKS) {
 
       await raftglass.inspect();
       await look(raftglass, "details of a node");
-      const toggle = page.getByRole("button", { name: pictureText.legend.open });
-      await toggle.click();
+      const toggle = page.getByRole("button", {
+        name: pictureText.legend.open,
+        includeHidden: true,
+      });
+      const toggleLegend = () =>
+        isPhone ? chooseInHeader(page, pictureText.legend.open) : toggle.click();
+      await toggleLegend();
       await expect(toggle).toHaveAttribute("aria-expanded", "true");
       await expect(page.getByRole("region", { name: pictureText.legend.name })).toBeVisible();
       await look(raftglass, "legend open");
-      await toggle.click();
+      await toggleLegend();
       await changeSource(page);
       await expect(page.getByRole("dialog")).toBeVisible();
       await look(raftglass, "change source");
@@ -108,12 +114,13 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       exporter.greeting = exporter.greeting.filter((text) => !text.includes("nodechange"));
       await raftglass.show(exporter.address, 6);
       const views = page.getByRole("group", { name: sequenceText.view });
-      await views.getByRole("button", { name: sequenceText.viewModes.diagram }).click();
+      if (isPhone) await page.getByRole("button", { name: pageText.panels.hide }).click();
+      await chooseView(page, sequenceText.viewModes.diagram);
       const sequence = page.getByRole("region", { name: sequenceText.label, exact: true });
       await expect(sequence).toContainText("9 messages in");
       await playButton(page).click();
       await look(raftglass, "sequence");
-      await isUncovered(views.getByRole("button", { name: sequenceText.viewModes.both }));
+      await isUncovered(views.getByRole("button").last());
       await isUncovered(sequence.getByRole("button", { name: sequenceText.menu }));
       await sequence.getByRole("searchbox").fill("no:such");
       await expect(sequence.getByText("Unknown filter “no:”")).toBeVisible();
@@ -124,7 +131,7 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       await expect(sequence.getByRole("region", { name: sequenceText.selected })).toBeVisible();
       await look(raftglass, "a selected message");
       await isUncovered(sequence.getByRole("button", { name: sequenceText.findSimilar }));
-      await views.getByRole("button", { name: sequenceText.viewModes.both }).click();
+      await chooseView(page, sequenceText.viewModes.both);
       await look(raftglass, "graph and sequence");
       await isUncovered(sequence.getByRole("button", { name: sequenceText.menu }));
     });
