@@ -9,6 +9,7 @@ import { StepSummary, Summary } from "../app/summary/Summary.tsx";
 import { useExplainedLine, ConnectionAdvice } from "../app/incidents/alarms/index.ts";
 import { Header } from "../app/header/Header.tsx";
 import { passFocusOn } from "../app/ui/pass-focus-on.ts";
+import { useIsPhone } from "../app/ui/phone.ts";
 import {
   useActions,
   useConnection,
@@ -60,11 +61,14 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const logs = useAppStore(selectOpenedLogs);
   const urlToConfirm = useAppStore((state) => state.urlToConfirm);
 
-  // Only a problem that the source reports gets a card above the picture. Those that we find are
-  // shown in the graph, and a card would push the graph off a phone's screen.
-  const hasProblem = useAppStore((state) =>
-    allProblems(state).some(({ until, isObserved }) => until === undefined && !isObserved),
+  // A phone shows the answer of logs or a recording above the picture. A live exporter's picture
+  // keeps its room, and so does one whose problems we have found ourselves, since it draws them.
+  const hasProblem = useAppStore(
+    (state) =>
+      (logs !== undefined || state.session?.name.type === "recording") &&
+      allProblems(state).some(({ until, isObserved }) => until === undefined && !isObserved),
   );
+  const isPhone = useIsPhone();
   const isSimulation = useAppStore((state) => state.simulation !== undefined);
   const { isStale } = useConnection();
   const [stage, setStage] = useState<Stage | undefined>(undefined);
@@ -74,7 +78,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const isProjected = useProjectedScreen();
   const clicker = useClicker();
   const nextStop = clicker && <NextStop clicker={clicker} />;
-  usePanelAway(isProjected);
+  usePanelAway(isPhone, isProjected);
   usePageKey("toggleProjector", toggleProjector);
   useReturnFocus(isSharing, passFocusOn);
   useFocusAfterReplay();
@@ -83,7 +87,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
   }, []);
-  const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}`;
+  const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}${isPhone ? " has-sheet" : ""}`;
 
   return (
     <div
@@ -94,7 +98,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
       </a>
       {!isSlow && <DemoSkipLink />}
       <Top stage={stage} onSource={() => setChoosing(true)} onHelp={props.onHelp} />
-      {(hasProblem || needsAnswer(logs)) && isPanelOpen && !stageOnly && !isSlow && (
+      {(hasProblem || needsAnswer(logs)) && (isPanelOpen || isPhone) && !stageOnly && !isSlow && (
         <ErrorBoundary>
           <FirstCard isAbovePicture />
         </ErrorBoundary>
@@ -138,14 +142,11 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   );
 }
 
-/** The panel is for operators, so a projector shows it only when asked to. */
-function usePanelAway(isAway: boolean): void {
+/** A phone has no room for the panel, and a lecture no use for it, so both open it only when asked. */
+function usePanelAway(isPhone: boolean, isProjected: boolean): void {
   const { setPanelAway } = useActions();
-  useLayoutEffect(() => {
-    if (!isAway) return undefined;
-    setPanelAway(true);
-    return () => setPanelAway(false);
-  }, [setPanelAway, isAway]);
+  const isAway = isPhone || isProjected;
+  useLayoutEffect(() => setPanelAway(isAway), [setPanelAway, isAway]);
 }
 
 /** Renders the header and the summary from one status line, so that their times agree. */

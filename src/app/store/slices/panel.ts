@@ -9,7 +9,8 @@
  * - If the page opened it, the page closes it when the replicated log needs the room
  *   (`holdPanelBack`).
  *
- * A projector closes the panel whatever the choice, until the viewer opens it there (`setPanelAway`).
+ * On a phone the panel covers the picture, and on a projector it is for operators only. There it is
+ * put away, and opens only when it is asked for there and then (`setPanelAway`).
  */
 import type { Instant } from "../../../core/base/index.ts";
 import type { LogLinePlace } from "../session-logs.ts";
@@ -89,7 +90,9 @@ export function createPanelSlice(
   let isOpenedByPage = false;
   /** The panel was closed until a node's details were shown. */
   let isOnlyForInspector = false;
-  /** Present while the panel is put away. */
+  /** The page's address asked for a tab of the open source. */
+  let isOpenedByLink = false;
+  /** Set while the panel is put away. */
   let away: { readonly wasOpen: boolean } | undefined;
 
   return (set, get) => ({
@@ -117,9 +120,9 @@ export function createPanelSlice(
       isOpenedByPage = false;
       isOnlyForInspector = false;
 
+      away &&= { wasOpen: false };
       wantsOpen[sourceKind ?? "live"] = panelOpen;
       storage?.savePanelOpen(sourceKind ?? "live", panelOpen);
-      away &&= { wasOpen: panelOpen };
       set({ panelOpen });
     },
     suggestPanel() {
@@ -136,21 +139,24 @@ export function createPanelSlice(
       if (isHeld && isOpenedByPage && !isCardOpen) set({ panelOpen: false });
     },
     setPanelAway(isAway) {
-      const panelOpen = !isAway && (get().panelOpen || away?.wasOpen === true);
-      away = isAway ? { wasOpen: get().panelOpen } : undefined;
-      set({ panelOpen });
+      if (isAway === (away !== undefined)) return;
+
+      const { panelOpen, exercise } = get();
+      const isAsked = isOpenedByLink || exercise !== undefined;
+      const isOpen = isAway ? panelOpen && isAsked : panelOpen || away?.wasOpen === true;
+      away = isAway ? { wasOpen: panelOpen } : undefined;
+      set({ panelOpen: isOpen });
     },
     fitPanelTo(source) {
       const kind = source.type === "recording" ? "files" : "live";
       if (kind === sourceKind) return;
 
       // A link can ask for a tab before its source is open.
-      const isOpenedByLink = sourceKind === undefined && get().panelOpen;
+      isOpenedByLink = sourceKind === undefined && get().panelOpen;
       sourceKind = kind;
       isOpenedByPage = !isOpenedByLink && wantsOpen[kind] === undefined;
 
-      const isOpenByDefault = kind === "files";
-      const isWanted = wantsOpen[kind] ?? isOpenByDefault;
+      const isWanted = wantsOpen[kind] ?? kind === "files";
       away &&= { wasOpen: isWanted };
       set({ panelOpen: isOpenedByLink || (isWanted && away === undefined) });
     },
