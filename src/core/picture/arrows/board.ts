@@ -26,6 +26,8 @@ interface Ground {
     Readonly<Record<"count" | "radius", number>> & { readonly name: readonly string[] };
   readonly arrows: readonly Arrow[];
   readonly labels: readonly SceneLabel[];
+  /** The lines between the sides of a split. */
+  readonly divide?: { readonly curves: readonly Curve[] } | undefined;
 }
 
 interface Wish {
@@ -131,7 +133,7 @@ export class Board {
   }
 
   /** Returns text styles in decreasing font sizes, to try until a plate fits. */
-  #inks(color: string, largest: number): readonly Ink[] {
+  inks(color: string, largest: number): readonly Ink[] {
     const sizes = [1, 0.82, 0.64].map((by) => Math.max(SMALLEST_FONT, Math.round(largest * by)));
     return [...new Set(sizes)].map((size) => ({ theme: this.ground.theme, color, size }));
   }
@@ -161,7 +163,7 @@ export class Board {
     const family = `${size} ${vote === undefined ? requestKindOf(kind) : "vote"}`;
     const largest = this.#sizes.get(family);
     const color = arrowColor({ kind, state: "used" }, this.ground);
-    const inks = this.#inks(color, size).filter((ink) => ink.size <= (largest ?? Infinity));
+    const inks = this.inks(color, size).filter((ink) => ink.size <= (largest ?? Infinity));
     const plates = inks.map(plateOf);
     const marks = vote === undefined ? [] : inks.map((ink) => voteMark(vote, ink));
     const smallest = isNeeded ? (vote === undefined ? plates : marks).slice(-1) : [];

@@ -6,6 +6,7 @@ import type { Arrow } from "./arrow.ts";
 import type { Board } from "./board.ts";
 import { type Curve, lengthOf } from "./curve.ts";
 import { edgeText, pill, word } from "./plates.ts";
+import { labelRefusals } from "./refusal-labels.ts";
 
 interface MemberPlaces {
   indexOf(uuid: string): number | undefined;
@@ -40,6 +41,7 @@ export function stepArrows({ requests, messages }: ReplayStep, places: MemberPla
 }
 
 export function labelStep(board: Board, step: ReplayStep, arrows: readonly StepArrow[]): void {
+  labelRefusals(board, step, arrows);
   board.labelEvenly(() => writeLabels(board, step, arrows));
 }
 

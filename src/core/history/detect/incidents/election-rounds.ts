@@ -63,6 +63,7 @@ export class ElectionRounds {
   readonly #stands = new Map<string, { readonly uuid: string; readonly term: number }>();
   #lastTerm = -Infinity;
   #wonTerm: number | undefined;
+  #winner: string | undefined;
   readonly #since: number;
   readonly #ledTerm: number;
 
@@ -82,8 +83,10 @@ export class ElectionRounds {
     const won = this.#wonTerm ?? this.#lastTerm;
     let rounds = 1;
     let newest = -Infinity;
-    for (const { term } of this.#stands.values()) {
-      if (term <= newest || term > won) continue;
+    for (const { uuid, term } of this.#stands.values()) {
+      // A member that is cut off may reach the winner's term long before the others do.
+      const isRival = term === won && uuid !== (this.#winner ?? uuid);
+      if (term <= newest || term > won || isRival) continue;
       newest = term;
       if (term < won) rounds += 1;
     }
@@ -152,6 +155,7 @@ export class ElectionRounds {
     this.candidacies = this.candidacies.filter(({ uuid }) => hadPart(uuid));
     for (const [key, { uuid }] of this.#stands) if (!hadPart(uuid)) this.#stands.delete(key);
     this.#wonTerm = nodes.get(winner)?.raft?.term;
+    this.#winner = winner;
   }
 
   stopCandidacy(uuid: string): void {

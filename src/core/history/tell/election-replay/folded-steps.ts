@@ -119,7 +119,7 @@ function describePhase(phase: Phase, context: WordingContext): Partial<ReplaySte
  * Joins steps into one, which has the time of the first and the members and tallies of the last.
  */
 export function joinSteps(steps: Steps): ReplayStep {
-  const { waited: _, ...first } = steps[0];
+  const { waited: _, refusals: _refusals, ...first } = steps[0];
   const { cluster, tallies, at, picturedAt = at } = steps.at(-1) ?? first;
   const parts = steps.flatMap((step) => step.parts ?? step);
   const changes = parts.flatMap((part) => part.changes);

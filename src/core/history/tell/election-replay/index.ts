@@ -1,5 +1,6 @@
 export {
   type ElectionReplay,
+  type Refusal,
   type Replay,
   type ReplayStep,
   type RoleChange,
@@ -10,6 +11,7 @@ export {
   type WriteView,
   formatExactOffset,
 } from "./replay.ts";
+export { drawnRefusals } from "./refusals.ts";
 export { replayElection } from "./replay-election.ts";
 export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";
 export type { RoundFailure, RoundScope } from "./failed-rounds.ts";

@@ -13,7 +13,8 @@
  * 4. Single steps: each draft in words (`step-text.ts`), with the roles and votes that are known
  *    after it (`election-state.ts`).
  * 5. Folded steps: one for each phase, such as a failed round (`phases.ts`, `folded-steps.ts`). A
- *    long run of failed rounds shares one (`joined-failures.ts`).
+ *    long run of failed rounds shares one (`joined-failures.ts`), and the campaigns of a member
+ *    that is cut off get none (`asides.ts`).
  *
  * For example, a leads three voters and goes down. The stream then shows b's vote request to c, b
  * as a candidate in term 2, b as leader, and only then c's vote. The steps are: "a goes down", "b
@@ -25,6 +26,7 @@ import { type Cluster, countVoters } from "../../../stream/cluster/index.ts";
 import type { EventLog } from "../../../stream/event-log/index.ts";
 import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
+import { findAsides, withAsides } from "./asides.ts";
 import { findCampaigns } from "./campaigns.ts";
 import { type StepDraft, orderSteps } from "./causal-order.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
@@ -40,6 +42,7 @@ import {
   readElection,
   goneSince,
 } from "./read-election.ts";
+import { refusalsOf } from "./refusals.ts";
 import { createSections } from "./sections.ts";
 import { type WordingContext, describeCause, describeChange, describeStep } from "./step-text.ts";
 
@@ -70,9 +73,17 @@ export function replayElection(
   const timeOf: TimeOfRecord = (record) => (isStamped ? record?.ts : record?.at) ?? NaN;
   const context = { state: new ElectionState(records, drafts, cluster, eventLog), span, nameOf };
   const first = firstRecord(shown[0]) as TimedRecord;
-  const cause = createCause(drafts, first, context);
+  const asides = findAsides([...new Set(shown.flatMap(({ campaign }) => campaign ?? []))], span);
+  const isAside = ({ campaign }: StepDraft): boolean => !!campaign && asides.includes(campaign);
+  const cause = createCause(
+    drafts.filter((draft) => !isAside(draft)),
+    first,
+    context,
+  );
   const start = timeOf(first) - (first.at - (cause ?? first).at);
-  const { steps, phases } = createSteps(drafts, shown, (record) => timeOf(record) - start, context);
+  const offsetOf: TimeOfRecord = (record) => timeOf(record) - start;
+  const { steps, phases } = createSteps(drafts, shown, isAside, offsetOf, context);
+  const folded = withAsides(joinFailures(phases, nameOf), steps, asides, context);
   const undecided = span.to === undefined ? "The election so far" : "An election without a winner";
   const winner = records.win?.node ?? span.winner;
   const leftOut = all.length - shown.length;
@@ -83,8 +94,8 @@ export function replayElection(
     title: winner === undefined ? undecided : `How ${nameOf(winner)} was elected`,
     isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_REPORT_MS,
     steps,
-    folded: [...(cause ? [cause] : []), ...joinFailures(phases, nameOf)],
-    sections: createSections(shown, steps, phases, context),
+    folded: [...(cause ? [cause] : []), ...folded],
+    sections: createSections(shown, steps, phases, isAside, context),
     isTimedAsReceived: !isStamped,
     votes: countVotes(all),
     notes:
@@ -101,10 +112,11 @@ export function replayElection(
 function createSteps(
   drafts: readonly StepDraft[],
   shown: readonly StepDraft[],
+  isAside: (draft: StepDraft) => boolean,
   offsetOf: TimeOfRecord,
   context: WordingContext,
 ) {
-  const all = drafts.filter(({ kind }) => kind !== "silent");
+  const all = drafts.filter((draft) => draft.kind !== "silent" && !isAside(draft));
   const ends = new Map(findPhases(all).map((phase) => [phase.drafts.at(-1), phase]));
   const steps: ReplayStep[] = [];
   const phases: FoldedPhase[] = [];
@@ -113,10 +125,11 @@ function createSteps(
     context.state.apply(draft);
     if (draft === shown[steps.length]) steps.push(createStep(draft, offsetOf, context));
     const phase = ends.get(draft);
-    const first = steps[folded];
-    if (phase === undefined || first === undefined) continue;
+    if (phase === undefined) continue;
+    const [first, ...later] = steps.filter((_, n) => n >= folded && !isAside(shown[n] ?? draft));
+    if (first === undefined) continue;
     const isOpen = context.span.to === undefined && draft === all.at(-1);
-    phases.push(foldPhase(phase, [first, ...steps.slice(folded + 1)], isOpen, context));
+    phases.push(foldPhase(phase, [first, ...later], isOpen, context));
     folded = steps.length;
   }
 
@@ -194,6 +207,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
   const { kind, messages, changes } = draft;
   const first = firstRecord(draft) as TimedRecord;
   const answers = kind === "answer" ? draft.answers : [];
+  const refusals = refusalsOf(draft, context);
   const waited = offsetOf(first) - offsetOf(answers[0]?.request);
 
   return {
@@ -210,6 +224,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
       .map((change) => describeChange(change, kind)),
     messages,
     requests: answers.flatMap(({ request }) => request ?? []),
+    ...(refusals.length > 0 && { refusals }),
     tallies: context.state.tallies,
     ...describeStep(draft, context),
   };

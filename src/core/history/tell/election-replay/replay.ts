@@ -49,6 +49,24 @@ export interface VoteTally {
   readonly fraction?: string;
 }
 
+/** A refusal whose reason the stream shows. */
+export interface Refusal {
+  /** The number of the reply's record. */
+  readonly record: number;
+  readonly voter: string;
+  readonly candidate: string;
+  /** The term that the candidate wants to lead, and the one in which the voter answers. */
+  readonly term: number;
+  readonly voterTerm: number;
+  readonly reason: "later term" | "earlier term" | "voted" | "log";
+  /** Whom the voter has voted for, if that is the reason. */
+  readonly chosen?: string;
+  /** What to write at the voter: "voted for itself". */
+  readonly text: string;
+  /** The reason in full, as words that follow "It". */
+  readonly clause: string;
+}
+
 /** What a step of a write shows beside the graph. */
 export interface WriteView {
   readonly phase:
@@ -117,8 +135,10 @@ export interface ReplayStep {
   readonly inReachAgain?: readonly { readonly node: string; readonly at: Instant }[];
   /** For several failed rounds, the member that kept standing with a log that was behind. */
   readonly spoiler?: Spoiler;
-  /** For failed rounds, the candidacies that are said to have had no majority in reach. */
+  /** For failed rounds and asides, the candidacies that are said to have had no majority in reach. */
   readonly withoutMajority?: readonly { readonly node: string; readonly at: Instant }[];
+  /** For a single step, why its voters refuse. `drawnRefusals` reads those of any step. */
+  readonly refusals?: readonly Refusal[];
   /** What is sent in this step. */
   readonly messages: readonly StepMessage[];
   /** The requests of an earlier step that these messages answer. */

@@ -15,6 +15,7 @@ export function createSections(
   drafts: readonly StepDraft[],
   steps: readonly ReplayStep[],
   phases: readonly FoldedPhase[],
+  isAside: (draft: StepDraft) => boolean,
   { state, span, nameOf }: WordingContext,
 ): readonly ReplaySection[] {
   const { leader, win } = state.records;
@@ -38,7 +39,7 @@ export function createSections(
 
   const sections: ReplaySection[] = [];
   for (const [first, draft] of drafts.entries()) {
-    const term = findTerm(draft, first);
+    const term = isAside(draft) ? undefined : findTerm(draft, first);
     const isPreVote = draft.campaign?.isPreVote === true;
     const title = `${isPreVote ? "Pre-vote for term" : "Term"} ${term}`;
     if (term === undefined || title === sections.at(-1)?.title) continue;

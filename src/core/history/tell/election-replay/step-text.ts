@@ -23,7 +23,7 @@ import type { ReplayStep, RoleChange, StepMessage } from "./replay.ts";
 import { type Election, isInMinority } from "../../explain/index.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";
-import { PFSD_FOLLOWERS, PFSD_LEADERS, explainRefusal } from "./refusals.ts";
+import { PFSD_FOLLOWERS, PFSD_LEADERS, refusalsOf } from "./refusals.ts";
 import { readsAsVoteReply, readsAsVoteRequest } from "./vote-words.ts";
 
 export type StepWording = Pick<ReplayStep, "label" | "headline" | "explanation">;
@@ -346,12 +346,9 @@ function describeAnswer(
     if (vote === undefined) return "The source does not say whether that is a yes or a no.";
     if (vote === "granted") return explainTally(campaign, latencyMs !== undefined, context);
 
+    const clauses = new Map(refusalsOf(draft, context).map((each) => [each.record, each.clause]));
     const [reason = "", ...others] = new Set(
-      draft.answers.map((answer) => {
-        const { source } = answer.reply;
-        const votedFor = state.votedFor(source, campaign.term ?? 0);
-        return explainRefusal(answer, campaign, { votedFor, log: state.logs.get(source) }, nameOf);
-      }),
+      draft.answers.map(({ reply }) => clauses.get(reply.record)),
     );
     if (others.length > 0) return "";
 
