@@ -145,7 +145,7 @@ function cellText(cell: Cell, behind: string | undefined): string {
     cell.isSkipped && text.skipped,
     behind,
     isDoomed && text.braces.doomed.rest,
-    replaced !== undefined && text.overwrote(replaced),
+    replaced !== undefined && text.overwrote(replaced, cell.replacedLetter),
     isCommitIndex && text.legend.commit,
   ]
     .filter(Boolean)

@@ -8,7 +8,7 @@ export {
   sharedElection,
 } from "./WatchButton.tsx";
 export { followReplayLinks, sharedReplayParameters, whenRead } from "./replay-links.ts";
-export { findLogNews } from "./log-news.ts";
+export { findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
 export { findUncommittedWrite } from "./uncommitted-write.ts";
 export { replayOf, sessionElections, watchElection, watchWrite } from "./slow-motion.ts";
 export { useFocusAfterReplay } from "./use-focus-after-replay.ts";

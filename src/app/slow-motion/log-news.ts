@@ -1,6 +1,7 @@
 /**
  * Finds the newest event in the members' replicated logs that the summary should tell: a write that
- * was lost, a write that was committed late, or a snapshot that was sent to a member.
+ * was lost, a write that was committed late, or a snapshot that was sent to a member. It also finds
+ * the last write of a quiet cluster.
  */
 import type { Instant } from "../../core/base/index.ts";
 import type { Incident } from "../../core/history/detect/incidents/index.ts";
@@ -9,10 +10,13 @@ import {
   type EntryId,
   type ReplicatedLogHistory,
   type SettledWrites,
+  type WriteFacts,
   LATE_COMMIT_MS,
+  describeCommit,
   describeLateCommit,
   describeLoss,
   describeSnapshot,
+  nameIn,
 } from "../../core/stream/replicated-log/index.ts";
 import { type Session, sessionHistory } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
@@ -44,13 +48,38 @@ export function findLogNews(session: Session, now: Instant): LogNews | undefined
     .toSorted((a, b) => b.at - a.at)[0];
 }
 
+/** The sentence about the last write of a quiet cluster, or its last burst, if that is recent. */
+export function findLastWrite(session: Session, now: Instant): LogNews | undefined {
+  if (!session.journal.logTape.hasIndexes) return undefined;
+  const history = replicatedLogOf(session);
+  const burst = history.lastBurst(now);
+  if (burst === undefined || now - burst.at >= NEWS_MS) return undefined;
+
+  // A new leader's no-op may come just before its first write.
+  const { last, term } = burst;
+  const isAfterNoOp = last > burst.index && nameIn(history.logsAt(now), burst)?.kind === "no-op";
+  const writes = { ...burst, index: burst.index + Number(isAfterNoOp) };
+  const [first, newest] = [writes.index, last].map((index) => history.write({ index, term }));
+  if (!isSeenWrite(first) || !isSeenWrite(newest)) return undefined;
+
+  const nameOf = memberNames(session, session.journal.observer.cluster);
+  return { ...aboutWrites(writes), ...describeCommit(writes, first, nameOf) };
+}
+
+/** Whether the entry was seen to be appended, and its kind or a request shows it to be a write. */
+function isSeenWrite(facts: WriteFacts | undefined): facts is WriteFacts {
+  if (facts?.appended === undefined) return false;
+  return facts.kind === undefined ? facts.request !== undefined : facts.kind === "write";
+}
+
 function findLostWrite(session: Session, now: Instant): LogNews | undefined {
   const history = replicatedLogOf(session);
   const lost = history.lastLostWrite(now);
   if (lost === undefined || now - lost.at >= NEWS_MS) return undefined;
   if (history.write(lost) === undefined) return undefined;
 
-  return { ...aboutWrites(lost), ...describeLoss(lost, findWritesToName(history, lost)) };
+  const { lead, rest, gist } = describeLoss(lost, findWritesToName(history, lost));
+  return { ...aboutWrites(lost), lead, rest, gist };
 }
 
 /**
@@ -102,9 +131,12 @@ function aboutWrites({
  * What is known of the writes that the sentence names. It names up to three, such as entries 7, 8
  * and 9, and of a longer series only the first and the last.
  */
-function findWritesToName(history: ReplicatedLogHistory, { index, last, term }: SettledWrites) {
+export function findWritesToName(
+  history: ReplicatedLogHistory,
+  { index, last, term }: SettledWrites,
+) {
   const indexes = new Set(last === index + 2 ? [index, index + 1, last] : [index, last]);
-  return [...indexes].map((each) => history.write({ index: each, term }) ?? {});
+  return [...indexes].map((each) => history.write({ index: each, term }) ?? { index: each, term });
 }
 
 function findSnapshot(session: Session, now: Instant): LogNews | undefined {

@@ -14,6 +14,7 @@ import {
 } from "../../core/history/detect/incidents/index.ts";
 import { type ClusterNode, isTakingPart, leadersOf } from "../../core/stream/cluster/index.ts";
 import { isGapPassing } from "../incidents/cards/incident-cards.ts";
+import { lostWriteCards } from "../incidents/cards/lost-write-cards.ts";
 import { sessionElections } from "../slow-motion/index.ts";
 import { type AppState, type Session, confirmedTime, sessionHistory } from "../store/index.ts";
 import { incidentAt } from "../ui/session-history.ts";
@@ -265,6 +266,19 @@ export function findReturnedMembers(
   });
 }
 
+/** The members that have restarted in this time, each with the term in which it last did. */
+export function findRestarts(
+  session: Session,
+  after: number,
+  now: Instant,
+): readonly { readonly uuid: string; readonly term: number }[] {
+  const terms = new Map<string, number>();
+  for (const { uuid, end = Infinity, restart } of sessionHistory(session).absences) {
+    if (restart && end > after && end <= now) terms.set(uuid, restart.term);
+  }
+  return Array.from(terms, ([uuid, term]) => ({ uuid, term }));
+}
+
 /** Whether this instant lies in a time of which nothing was heard. */
 export function isInGap({ session }: AppState, now: Instant): boolean {
   return session !== undefined && sessionHistory(session).silences.includes(now);
@@ -290,5 +304,6 @@ export function hasTroubleLasted(session: Session, ms: number, now: Instant): bo
 /** Counts the cards that are listed. */
 export function countCards({ session }: AppState): number {
   if (session === undefined) return 0;
-  return sessionHistory(session).cards.length - Number(isGapPassing(session));
+  const lost = lostWriteCards(session).length;
+  return sessionHistory(session).cards.length - Number(isGapPassing(session)) + lost;
 }

@@ -148,7 +148,7 @@ function backClause(
 }
 
 /** One clause for each way of being absent: “a and b are down”, “c is cut off”. */
-function missingClauses(
+export function missingClauses(
   { cluster, viewer }: Situation,
   missing: readonly MissingMember[],
 ): readonly string[] {

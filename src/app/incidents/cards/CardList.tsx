@@ -26,6 +26,7 @@ import {
 import { Icon } from "../../ui/controls/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
 import { type CardControls, CardDetails, CardView } from "./CardView.tsx";
+import { CardsInOrder } from "./CardsInOrder.tsx";
 import { calmSince } from "./calm-since.ts";
 import { type IncidentCard, chosenCard, isFirstCard, isGapPassing } from "./incident-cards.ts";
 import { wordedCards } from "./worded-cards.ts";
@@ -80,7 +81,7 @@ export function CardList({ session }: { session: Session }) {
       {hasFirst && <FirstCard />}
       {listed.length === 0 && !hasFirst && <p className="hint">{incidentsText.none}</p>}
       {listed.length > 0 && (
-        <ol className="card-list" aria-label={incidentsText.list}>
+        <CardsInOrder session={session} cards={listed}>
           {listed.map((card) => (
             <CardView
               key={card.id}
@@ -100,7 +101,7 @@ export function CardList({ session }: { session: Session }) {
               }
             />
           ))}
-        </ol>
+        </CardsInOrder>
       )}
       {cards.length - Number(hasProblem) > most && (
         <p className="hint">{incidentsText.onlyNewest(most)}</p>

@@ -50,6 +50,13 @@ export function isCrash(incident: Incident): boolean {
   return incident.type === "absence" && incident.how === "down";
 }
 
+/** Whether `crash` ended with a restart, whose first election timeout deposed the leader. */
+export function isDeposingRestart(crash: Incident, outage: Incident): boolean {
+  if (crash.type !== "absence" || !crash.restart?.hasTimedOut) return false;
+  const { uuid, term } = leaderLossOf(outage)?.deposedBy ?? {};
+  return uuid === crash.uuid && term === crash.restart.term + 1;
+}
+
 export function isOutageIncident(incident: Incident): boolean {
   return kindOf(incident).severity === "outage";
 }

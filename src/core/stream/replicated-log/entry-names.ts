@@ -15,12 +15,33 @@ export function nameIn(logs: ReplicatedLogs, entry: EntryId | undefined): EntryN
   return entry && logs.names?.get(nameKey(entry));
 }
 
+/** I and O are left out, because they stand beside numbers. */
+const LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ";
+/** It shares no factor with the number of letters, so rivals differ unless 24 terms lie between. */
+const LETTERS_PER_TERM = 5;
+
 /**
- * An entry's label or else its kind, such as "x = 1" or "no-op", safe to display. The kind `other`
- * gives no text.
+ * The letter of a write without a label. It follows from index and term alone, so it is the same
+ * on every screen, and for a viewer who comes late. A leader's writes run through the alphabet.
  */
-export function nameText({ kind, label }: EntryName = {}): string | undefined {
-  const text = label?.trim() || (kind === "other" ? undefined : kind?.trim());
+export function letterOf(
+  entry: EntryId,
+  { kind, label }: { readonly kind?: string | undefined; readonly label?: string | undefined } = {},
+): string | undefined {
+  if (kind !== "write" || label?.trim()) return undefined;
+  return LETTERS[(entry.index - 1 + LETTERS_PER_TERM * (entry.term - 1)) % LETTERS.length];
+}
+
+/**
+ * An entry's label, its letter or else its kind, such as "x = 1", "K" or "no-op", safe to display.
+ * The kind `other` gives no text.
+ */
+export function nameText(logs: ReplicatedLogs, entry: EntryId | undefined): string | undefined {
+  const name = nameIn(logs, entry);
+  if (entry === undefined || name === undefined) return undefined;
+  const { kind, label } = name;
+  const text =
+    letterOf(entry, name) ?? (label?.trim() || (kind === "other" ? undefined : kind?.trim()));
   return text ? displayText(text) : undefined;
 }
 

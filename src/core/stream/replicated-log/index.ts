@@ -21,10 +21,17 @@ export {
   WHY_NO_OP,
   describeNoOp,
   isOpeningNoOp,
+  letterOf,
   nameIn,
   nameKey,
   nameText,
 } from "./entry-names.ts";
 export { type Sentence, commitSentence, share, whyEarlierTermWaits } from "./commit-text.ts";
-export { describeLateCommit, describeLoss } from "./settled-text.ts";
+export {
+  commitMs,
+  describeCommit,
+  describeLateCommit,
+  describeLoss,
+  describeReplacement,
+} from "./settled-text.ts";
 export { type LogColumn, endsAround, joinColumns } from "./log-columns.ts";

@@ -1,22 +1,91 @@
-/** The sentences about writes that were lost, or committed late. */
-import { displayText, listOf } from "../../base/index.ts";
+/** The sentences about writes that were committed, at once or late, or lost. */
+import { capital, displayText, duration, formatDuration, listOf } from "../../base/index.ts";
+import { letterOf } from "./entry-names.ts";
+import type { EntryId } from "./logs.ts";
 import type { SettledWrites, WriteFacts } from "./view.ts";
 
-type Name = Partial<Pick<WriteFacts, "kind" | "label">>;
+type Name = EntryId & Partial<Pick<WriteFacts, "kind" | "label">>;
 
 const VALUE_LENGTH = 24;
+
+/**
+ * Such as "b wrote entry 10 (K), committed in 16 ms." `facts` are those of the first entry. Only a
+ * request shows on which member a write was made.
+ */
+export function describeCommit(
+  { index, last }: SettledWrites,
+  facts: WriteFacts,
+  nameOf: (uuid: string) => string,
+) {
+  if (last > index) {
+    return { lead: `${capital(rangeOf(index, last))} were written,`, rest: "and are committed." };
+  }
+
+  const { request, leader } = facts;
+  const entry = entryWithValue(facts);
+  const ms = commitMs(facts);
+  const taker = leader === undefined ? "The leader" : nameOf(leader);
+  return {
+    lead: request
+      ? `${nameOf(request.member)} wrote ${entry},`
+      : `${taker} took a write as ${entry},`,
+    rest: ms ? `committed in ${formatDuration(duration(ms))}.` : "and it is committed.",
+  };
+}
+
+/**
+ * The time from a write's first message to the reply that gave it a majority. A polled report says
+ * too little of the time, and so do stamps that are out of order.
+ */
+export function commitMs({
+  request,
+  sends: [sent],
+  majority,
+  committed,
+}: WriteFacts): number | undefined {
+  if (!sent || !majority?.call || committed?.withEntry) return undefined;
+  const [began, sentAt, done] = [request ?? sent, sent, majority].map(({ ts }) => ts);
+  if (began === undefined || sentAt === undefined || done === undefined) return undefined;
+  return began <= sentAt && sentAt <= done ? Math.round(done - began) : undefined;
+}
+
+/** Such as "a had appended it. Entry 11 (U) of term 17 was committed instead." */
+export function describeReplacement(
+  { index, last }: SettledWrites,
+  { leader }: WriteFacts,
+  rival: WriteFacts | undefined,
+  nameOf: (uuid: string) => string,
+): string {
+  const author = leader && `${nameOf(leader)} had appended ${last > index ? "them" : "it"}.`;
+  const other = rival && `${entryWithValue(rival)} of term ${rival.term}`;
+  return [author, other && `${capital(other)} was committed instead.`].filter(Boolean).join(" ");
+}
+
+function entryWithValue(name: Name): string {
+  const value = valueOf(name);
+  return `entry ${name.index}${value && ` (${value})`}`;
+}
+
+function rangeOf(first: number, last: number): string {
+  return `entries ${first} ${last - first > 1 ? "to" : "and"} ${last}`;
+}
 
 /**
  * Such as "A write was lost: entry 7 of term 2 was never committed…". The entries' values are given
  * only if `names` has one for each.
  */
 export function describeLoss(writes: SettledWrites, names: readonly Name[]) {
-  const { subject, entries, was, hasWrite } = wordsFor(writes, names);
+  const { subject, entries, was, hasWrite, isNamed } = wordsFor(writes, names);
   const lesson = `, so Raft never reported ${was === "was" ? "it" : "them"} as saved`;
+  const title = `${subject} ${was} lost`;
+  const rest = `${entries} ${was} never committed${hasWrite ? lesson : ""}.`;
   return {
-    lead: `${subject} ${was} lost:`,
-    rest: `${entries} ${was} never committed${hasWrite ? lesson : ""}.`,
-    gist: `${subject} ${was} lost before being committed.`,
+    title,
+    lead: `${title}:`,
+    rest,
+    gist: `${title} before being committed.`,
+    // A label is the user's own text, and keeps its case.
+    sentence: isNamed ? rest : capital(rest),
   };
 }
 
@@ -36,8 +105,7 @@ export function describeLateCommit(
 
 function wordsFor({ index, last, term }: SettledWrites, names: readonly Name[]) {
   const length = last + 1 - index;
-  const range = `entries ${index} ${length > 2 ? "to" : "and"} ${last}`;
-  const place = `${length === 1 ? `entry ${index}` : range} of term ${term}`;
+  const place = `${length === 1 ? `entry ${index}` : rangeOf(index, last)} of term ${term}`;
   const values = names.map(valueOf);
   const isNamed = names.length === length && !values.includes("") && names.some(isWrite);
 
@@ -45,12 +113,15 @@ function wordsFor({ index, last, term }: SettledWrites, names: readonly Name[]) 
     subject: subjectOf(names),
     entries: isNamed ? `${listOf(values)} (${place})` : place,
     was: length === 1 ? "was" : "were",
+    isNamed,
     hasWrite: names.some(isWrite),
   };
 }
 
-function valueOf({ kind, label = "" }: Name): string {
-  return kind === "no-op" ? "a no-op" : displayText(label.trim(), VALUE_LENGTH);
+function valueOf(name: Name): string {
+  const { kind, label = "" } = name;
+  if (kind === "no-op") return "a no-op";
+  return letterOf(name, name) ?? displayText(label.trim(), VALUE_LENGTH);
 }
 
 function isWrite({ kind = "write" }: Name): boolean {

@@ -121,7 +121,7 @@ export interface WriteFacts extends EntryId {
 }
 
 /**
- * A series of entries of one term that were lost or committed late, identified by its first entry.
+ * A series of entries of one term that were lost or committed, identified by its first entry.
  * `at` is when a copy of it was last overwritten, or when it was committed.
  */
 export interface SettledWrites extends EntryId {
@@ -150,4 +150,10 @@ export interface ReplicatedLogHistory {
   lastLostWrite(at?: Instant): SettledWrites | undefined;
   /** The newest writes that were committed after `LATE_COMMIT_MS` or more. */
   lastLateCommit(at: Instant): SettledWrites | undefined;
+  /** The entries that were last committed, if they are a short burst in a quiet cluster. */
+  lastBurst(at: Instant): SettledWrites | undefined;
+  /** When a write request that was reported without a latency last ended a quiet time. */
+  lastOpeningRequest(at: Instant): Instant | undefined;
+  /** The writes that were lost so far, oldest first. It is the same list until that changes. */
+  lostWrites(): readonly SettledWrites[];
 }

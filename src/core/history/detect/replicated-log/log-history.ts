@@ -17,6 +17,8 @@ import type {
   WriteFacts,
 } from "../../../stream/replicated-log/index.ts";
 import { PastObserver } from "../../playhead/index.ts";
+import type { Bursts } from "./bursts.ts";
+import { LostWrites } from "./lost-writes.ts";
 import { ReplicationProgress, SAMPLE_MS, TREND_MS } from "./progress.ts";
 import { TapeReader, factsUntil } from "./tape-reader.ts";
 import { WriteWatch } from "./write-watch.ts";
@@ -24,6 +26,8 @@ import { WriteWatch } from "./write-watch.ts";
 const NONE: LogView = { type: "none" };
 const NO_LOGS: ReplicatedLogs = { members: new Map(), committed: [] };
 const WATCHES_LIMIT = 8;
+/** A write adds a few facts for each member. More than this within a trend's time are no burst. */
+const BURST_FACTS_LIMIT = 2_000;
 
 export class JournalLogHistory<Status extends ConnectionStatus> implements ReplicatedLogHistory {
   readonly #journal: ObserverJournal<Status>;
@@ -36,11 +40,13 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
   readonly #past: readonly (readonly [agoMs: number, observer: PastObserver<Status>])[];
   readonly #view = new Unchanged<LogView>(NONE);
   readonly #lost = new Unchanged<SettledWrites | undefined>(undefined);
+  readonly #lostWrites: LostWrites;
   /** When a busy cluster's bars were last worked out. */
   #barsAt = -Infinity;
 
   constructor(journal: ObserverJournal<Status>) {
     this.#journal = journal;
+    this.#lostWrites = new LostWrites(journal.logTape, (at) => this.lastLostWrite(at));
     this.#past = [TREND_MS, 0].map((agoMs) => [agoMs, new PastObserver(journal)]);
   }
 
@@ -82,6 +88,18 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     return this.#readerAt(factsUntil(this.#journal.logTape, at))?.lateCommits.newest;
   }
 
+  lastBurst(at: Instant): SettledWrites | undefined {
+    return this.#burstsAt(at)?.newest;
+  }
+
+  lastOpeningRequest(at: Instant): Instant | undefined {
+    return this.#burstsAt(at)?.requestedAt;
+  }
+
+  lostWrites(): readonly SettledWrites[] {
+    return this.#lostWrites.upTo(this.#now);
+  }
+
   write({ index, term }: EntryId): WriteFacts | undefined {
     const { logTape, observer } = this.#journal;
     const key = `${index} ${term}`;
@@ -116,6 +134,14 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
 
   get #now(): Instant {
     return this.#journal.observer.lastFrameAt ?? START;
+  }
+
+  /** It is undefined in a busy cluster, whose logs needn't be worked out for this. */
+  #burstsAt(at: Instant): Bursts | undefined {
+    const { logTape } = this.#journal;
+    const count = factsUntil(logTape, at);
+    const isBusy = count - factsUntil(logTape, instant(at - TREND_MS)) > BURST_FACTS_LIMIT;
+    return isBusy ? undefined : this.#readerAt(count)?.bursts;
   }
 
   #newReader(target: number): TapeReader {

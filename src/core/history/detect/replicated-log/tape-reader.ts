@@ -5,6 +5,7 @@
 import { type Instant, firstIndexWhere } from "../../../base/index.ts";
 import type { ReplicationFact, LogTape } from "../../../stream/journal/index.ts";
 import type { ExporterHabits } from "../../../stream/protocol/index.ts";
+import { Bursts } from "./bursts.ts";
 import { LateCommits } from "./late-commits.ts";
 import { PartialLogs } from "./partial-logs.ts";
 import { CALM_MS, ReplicationProgress, TREND_MS } from "./progress.ts";
@@ -21,6 +22,7 @@ export class TapeReader {
   readonly partialLogs: PartialLogs;
   readonly progress: ReplicationProgress;
   readonly lateCommits = new LateCommits();
+  readonly bursts = new Bursts();
   /** The number of the next fact. */
   next: number;
   readonly #tape: LogTape;
@@ -61,6 +63,7 @@ export class TapeReader {
     this.partialLogs.add(fact);
     this.logs.add(fact);
     this.lateCommits.add(fact, this.logs);
+    this.bursts.add(fact, this.logs);
     this.progress.add(fact);
     return fact;
   }

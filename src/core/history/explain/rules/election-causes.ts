@@ -6,6 +6,7 @@ import {
   beginTogether,
   isAbout,
   isCrash,
+  isDeposingRestart,
   isFault,
   isFinding,
   isFaultInForceAt,
@@ -52,6 +53,7 @@ export function followersAway(earlier: Incident, incident: Incident): boolean {
 
 /** A member that has missed the leader deposes it when it is back. */
 export function deposerWasAway(earlier: Incident, incident: Incident): boolean {
+  if (isDeposingRestart(earlier, incident)) return true;
   return (
     mayHaveHiddenLeader(earlier, incident) &&
     isAbout(earlier, leaderLossOf(incident)?.deposedBy?.uuid)

@@ -35,6 +35,7 @@ import {
   TOGETHER_MS,
   type SplitSubject,
   beginTogether,
+  isDeposingRestart,
   isFinding,
   isOutageIncident,
   isSplit,
@@ -152,6 +153,14 @@ function describeOutages(
 function describeCause(episode: Episode, context: GroupContext): string {
   const { cause } = episode;
   if (isSplit(cause)) return describeSplit(cause, context);
+  if (
+    cause.type === "absence" &&
+    episode.incidents.some((each) => isDeposingRestart(cause, each))
+  ) {
+    const name = context.nameOf(cause.uuid);
+    return `${name}’s restart caused an election: it timed out before the leader reached it.`;
+  }
+
   return describeSilentMembers(episode, context) ?? describeIncident(cause, episode, context);
 }
 

@@ -17,6 +17,7 @@ import {
   commitSentence,
   describeNoOp,
   isOpeningNoOp,
+  letterOf,
   nameIn,
   share,
   whyEarlierTermWaits,
@@ -95,8 +96,9 @@ export class WriteWording implements Record<
   appended(): StepWords {
     const { index, request, kind, label } = this.#facts;
     const isQuoted = label && kind !== "no-op";
+    const letter = letterOf(this.#facts, this.#facts);
     const name = isQuoted ? quoted(label) : KIND_WORDS.get(kind);
-    const what = request ? "it" : name;
+    const what = letter ? `write ${letter}` : request ? "it" : name;
     const why = isOpeningNoOp(this.#state.logs, this.#facts) ? `${WHY_NO_OP} ` : "";
     const cut = this.#cutOff ? ` ${this.#leader} is ${this.#cutOff}.` : "";
 
@@ -235,9 +237,11 @@ export class WriteWording implements Record<
     const { lost, index, stored } = this.#facts;
     const isNew = draft.moment.order === lost?.order && lost.order > (stored[0]?.order ?? 0);
     const isNoOp = this.#isNoOp(lost?.to);
-    const rival = `${isNoOp ? "a no-op as" : "another"} entry ${lost?.to.index}`;
-    const already = isNoOp
-      ? `Entry ${lost?.to.index} is already committed, as a no-op`
+    const letter = lost && letterOf(lost.to, nameIn(this.#state.logs, lost.to));
+    const name = isNoOp ? "a no-op" : letter && `write ${letter}`;
+    const rival = `${name ? `${name} as` : "another"} entry ${lost?.to.index}`;
+    const already = name
+      ? `Entry ${lost?.to.index} is already committed, as ${name}`
       : `${capital(rival)} is already committed`;
     const label = isNew ? `${this.#names(draft)} commits ${rival}` : already;
     if (isLast) return { label, ...this.#loss(`${label}.`) };

@@ -2,6 +2,7 @@
 import { type Instant, compareNames, plural } from "../../../../base/index.ts";
 import type { IncidentBase, IncidentKind, NameOfUuid, RankedStep } from "../incident.ts";
 import { namesText } from "../phrases.ts";
+import type { Restart } from "../restarts.ts";
 
 export interface Absence extends IncidentBase {
   readonly type: "absence";
@@ -16,6 +17,8 @@ export interface Absence extends IncidentBase {
   readonly isHearsay: boolean;
   /** It lasted until the connection was lost, and nothing newer is known. */
   readonly isLastKnown?: true;
+  /** Set if the member is known to have restarted at the end. */
+  readonly restart?: Restart;
   /** Set once a leader that was frozen or unreachable is back, and follows in a newer term. */
   readonly followed?: { readonly at: Instant; readonly term: number };
 }
@@ -30,7 +33,7 @@ export const ABSENCE: IncidentKind<Absence> = {
   severity: "risk",
   title: (absence, span, nameOf) => absenceTitle([absence], span, nameOf),
   sentence: (absence, { nameOf }) => absenceSentence([absence], nameOf),
-  steps({ uuid: node, how, begin, end, cutOff, endedUnseen }, { nameOf }) {
+  steps({ uuid: node, how, begin, end, cutOff, endedUnseen, restart }, { nameOf }) {
     const name = nameOf(node);
     const steps: RankedStep[] = [
       {
@@ -45,7 +48,7 @@ export const ABSENCE: IncidentKind<Absence> = {
       steps.push({
         at: end,
         status: "follower",
-        text: `${name} is back${endedUnseen ? " by then" : ""}`,
+        text: `${name} ${restart ? `has restarted in term ${restart.term}` : "is back"}${endedUnseen ? " by then" : ""}`,
         rank: 2,
         node,
       });

@@ -1,0 +1,42 @@
+/** Notices the writes of a quiet cluster: a short burst of entries that follows a pause. */
+import type { Instant } from "../../../base/index.ts";
+import type { ReplicationFact } from "../../../stream/journal/index.ts";
+import type { SettledWrites } from "../../../stream/replicated-log/index.ts";
+import type { RebuiltLogs } from "./rebuild-logs.ts";
+
+/** Writes that follow each other within this time are one burst. */
+const BURST_PAUSE_MS = 3_000;
+/** Writes that go on for longer are the cluster's usual load. */
+const LONGEST_MS = 5_000;
+
+export class Bursts {
+  newest: SettledWrites | undefined;
+  /** When a request without a latency last came after a pause. */
+  requestedAt: Instant | undefined;
+  #beganAt = -Infinity;
+  #committed = 0;
+  /** When an entry was last committed, or may have been without our seeing it. */
+  #activeAt: Instant | undefined;
+
+  /** Call it after `logs` has taken in the fact. */
+  add(fact: ReplicationFact, { committed }: RebuiltLogs): void {
+    const { type, at } = fact;
+    const isAfterPause = at - (this.#activeAt ??= at) >= BURST_PAUSE_MS;
+    if (type === "request" && fact.latencyMs === 0 && isAfterPause) {
+      if (at - (this.requestedAt ?? -Infinity) >= BURST_PAUSE_MS) this.requestedAt = at;
+    }
+
+    const { first = 0, last = 0, term = 0 } = committed.at(-1) ?? {};
+    const before = this.#committed;
+    this.#committed = last;
+    if (type === "gap") this.#beganAt = -Infinity;
+    if (last === before && type !== "gap") return;
+
+    if (isAfterPause && type !== "gap") this.#beganAt = at;
+    this.#activeAt = at;
+    const begun = !isAfterPause && this.newest?.term === term ? this.newest.index : undefined;
+    const index = begun ?? Math.max(first, before + 1);
+    const isBurst = last > before && at - this.#beganAt <= LONGEST_MS;
+    this.newest = isBurst ? { index, last, term, at } : undefined;
+  }
+}

@@ -1,0 +1,112 @@
+/** What the page tells of the writes, refusals and restarts in a lecture on five real pfsd daemons. */
+import { expect, it } from "vitest";
+import { replaysIn, shownIn } from "../../tests/support/app/exporter-runs.ts";
+import { plainExporter, readRecording } from "../../tests/support/app/told-sentences.ts";
+import { lostWriteCards } from "../app/incidents/cards/lost-write-cards.ts";
+import { singlesOf } from "../app/slow-motion/folding.ts";
+import { logInstant } from "../app/store/log-instant.ts";
+import { replicatedLogOf } from "../app/store/replicated-log.ts";
+import { instant } from "../core/base/index.ts";
+import { drawnRefusals } from "../core/history/tell/election-replay/index.ts";
+import { findLastWrite } from "../app/slow-motion/index.ts";
+
+const { told, page } = readRecording("../lectures/pfsd-writes-and-restarts");
+const sentences = told.map(({ text }) => text);
+const cards = shownIn(page).cards.map(({ text }) => text);
+const history = replicatedLogOf(page.live);
+
+it("tells a write, and offers its entry", () => {
+  const write = told.find(({ text }) => text.includes("wrote"));
+  expect(findLastWrite(page.live, instant(write?.from ?? 0))).toMatchObject({
+    lead: "host-5 wrote entry 10 (V),",
+    rest: "committed in 16 ms.",
+    entry: { index: 10, term: 3 },
+  });
+});
+
+it("shows a write's entry only once its request has landed", () => {
+  const sentAt = history.write({ index: 10, term: 3 })?.request?.at ?? NaN;
+  const committedAfter = (ms: number): number | undefined =>
+    history.logsAt(logInstant(page.store.getState(), instant(sentAt + ms))).committed.at(-1)?.last;
+  expect([committedAfter(300), committedAfter(700)]).toEqual([9, 10]);
+});
+
+it("gives the lost write a card, and another letter than its rival", () => {
+  expect(lostWriteCards(page.live)).toMatchObject([
+    {
+      entry: { index: 11, term: 15 },
+      title: "A write was lost",
+      sentence:
+        "J (entry 11 of term 15) was never committed, so Raft never reported it as saved. host-4 had appended it. Entry 11 (U) of term 17 was committed instead.",
+    },
+  ]);
+});
+
+it("tells each restart in Raft's words", () => {
+  expect(
+    sentences.filter((text) => text.includes("waits for") || text.includes("wait for")),
+  ).toEqual([
+    "host-1 has restarted in term 1, and waits for the leader.",
+    "host-5 has restarted in term 3, and waits for the leader.",
+    "host-2 has restarted in term 17, and waits for the leader.",
+    "host-2 and host-5 have restarted in term 19, and wait for the leader.",
+    "host-5 has restarted in term 25, and waits for the leader.",
+  ]);
+  expect(sentences.join()).not.toContain("exporters disagree");
+  expect(cards.filter((text) => text.includes("restart"))).toEqual([
+    expect.stringContaining("host-2’s restart caused an election"),
+  ]);
+});
+
+it("makes one aside of a cut-off member's campaigns, and keeps its single steps", () => {
+  const { replay } = replaysIn(page.live).find(({ span }) => span.leadership?.term === 27) ?? {};
+  const { folded = [], steps } = replay ?? {};
+  expect(folded.map(({ label }) => label)).toEqual([
+    "host-5 goes down",
+    "Term 26: nobody wins",
+    "host-1 asks for votes in term 27",
+    "2 nodes vote yes",
+    "host-1 leads",
+  ]);
+  expect(folded[1]?.explanation).toContain("Meanwhile host-4 is cut off, and campaigns in vain.");
+  expect(singlesOf(folded)).toEqual(steps);
+  expect(cards.at(-1)).toContain("host-1 won after at least 2 rounds.");
+});
+
+it("has a reason at each voter that refuses", () => {
+  const steps = replaysIn(page.live).flatMap(({ replay }) => replay?.steps ?? []);
+  const refusals = steps.filter(({ messages }) => messages[0]?.vote === "refused");
+  const reasons = refusals.map((step) => drawnRefusals(step)[0]?.text.replace(/\d+$/, "N"));
+  expect(new Set(reasons)).toEqual(
+    new Set([
+      "pfsd: not timed out yet",
+      "pfsd: leaders don’t vote",
+      "voted for itself",
+      "voted for host-N",
+      "already in term N",
+    ]),
+  );
+});
+
+it("claims no write, restart or reason that an exporter without extensions doesn't prove", () => {
+  const plain = plainExporter(["leader", "follower", "follower"]);
+  plain.pass(5_000);
+  plain.event("b", "a", "write-request");
+  plain.pass(2_000);
+  plain.change("update", "a", "inactive");
+  plain.pass(2_000);
+  plain.change("update", "b", "candidate");
+  plain.ask("b", "c");
+  plain.event("c", "b", "request-vote-reply", { payload: { granted: false } });
+  plain.pass(12_000);
+  plain.change("update", "a", "follower");
+  plain.change("update", "b", "leader");
+  plain.pass(3_000);
+
+  const steps = replaysIn(plain.page.live).flatMap(({ replay }) => replay?.steps ?? []);
+  expect(steps.some(({ messages }) => messages[0]?.vote === "refused")).toBe(true);
+  expect(steps.flatMap(drawnRefusals)).toEqual([]);
+  expect(plain.sentence()).toContain("a is back");
+  expect(plain.told.map(({ text }) => text).join()).not.toMatch(/wrote|committed|restart/);
+  expect(lostWriteCards(plain.page.live)).toEqual([]);
+});
