@@ -1,5 +1,6 @@
 /** Counts the mistakes that the viewers of one lecture would see. */
 import { writeReplayOf } from "../../../../src/app/slow-motion/writes.ts";
+import { sessionHistory } from "../../../../src/app/store/index.ts";
 import { groupBy, sumOf } from "../../../../src/core/base/index.ts";
 import type { WriteReplay } from "../../../../src/core/history/tell/election-replay/index.ts";
 import { contradictionsAt } from "../../laws/contradictions.ts";
@@ -19,6 +20,8 @@ import {
   testOf,
 } from "./judge-claims.ts";
 import { PictureJudge } from "./judge-pictures.ts";
+import { refusalFaults, restartFaults } from "./judge-reasons.ts";
+import { isWriteAsTold, writeClaims } from "./judge-writes.ts";
 import { roundFaults } from "./judge-rounds.ts";
 import { TallyJudge } from "./judge-tallies.ts";
 import type { PlayedLecture, Viewer } from "./play.ts";
@@ -120,6 +123,7 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
       page.show(readAt);
       tallies.read(page.page.store.getState(), readAt, lecture);
       pictures.noteLiveCut(readAt);
+      for (const text of writeFaults(page, readAt, lecture)) add("wrong", text);
     }
 
     const shownCards = page.cardsAt(now);
@@ -172,10 +176,9 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
     const replay = page.replayOf(election);
     const [fault] = replay ? pictures.faultsOf(replay) : [];
     if (fault) add("pictures", `${electionName(election)}: ${fault}`);
-    for (const step of replay?.folded ?? []) {
-      for (const text of roundFaults(step, lecture)) add("wrong", text);
-    }
   }
+
+  for (const text of reasonFaults(page, lecture)) add("wrong", text);
 
   for (const text of differences(cards, page, viewer.stream)) add("differing", text);
   for (const text of tallies.faults) add("tallies", text);
@@ -239,6 +242,28 @@ export function watchedIn({ stream }: Viewer): Hearing["watchedAt"] {
   }
 
   return (at) => (turns.findLast((turn) => turn.at <= at) ?? turns[0])?.uuid;
+}
+
+/** What is wrong about failed rounds, refusals and restarts. */
+function* reasonFaults(page: ViewedPage, lecture: PlayedLecture): Generator<string> {
+  const { absences, episodes } = sessionHistory(page.page.live);
+  for (const election of episodes.flatMap(({ elections }) => elections)) {
+    const { folded = [], steps = [] } = page.replayOf(election) ?? {};
+    for (const step of folded) yield* roundFaults(step, lecture);
+    for (const { refusals = [] } of steps) yield* refusalFaults(refusals, lecture.truth);
+  }
+
+  yield* restartFaults(absences, lecture);
+}
+
+function writeFaults({ page }: ViewedPage, now: number, { writes }: PlayedLecture): string[] {
+  if (writes === undefined) return [];
+  return writeClaims(page.live, now)
+    .filter((claim) => !isWriteAsTold(claim, writes))
+    .map(
+      ({ index, term, fate, tookMs }) =>
+        `write ${index}-${term} was not ${fate} as told (${tookMs} ms)`,
+    );
 }
 
 /** Replays the first and the last entry of each term, which are those that the faults hit. */

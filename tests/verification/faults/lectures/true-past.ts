@@ -62,6 +62,12 @@ export interface TrueVote {
   readonly isGranted: boolean;
   /** Whether the candidate's log was behind the voter's. */
   readonly isBehind?: boolean;
+  /** What the voter knew as it answered, in a pre-vote too. */
+  readonly voterState?: {
+    readonly term: number;
+    readonly votedFor: string | undefined;
+    readonly hasNewerLog: boolean;
+  };
   /** False for the answer as it is sent, and true once the candidate has got a yes in time. */
   readonly isCounted: boolean;
 }
@@ -149,6 +155,7 @@ export function voteCollector(votes: TrueVote[]): FactListener {
     if (fact.type !== "stepped" || !("message" in fact.input)) return;
     const { message } = fact.input;
     const { term } = message;
+    const { node } = fact.output;
     const at = inMilliseconds(fact.at) - WARM_UP_MS;
     const own = nameOf(fact.host);
     const other = nameOf(message.from);
@@ -164,6 +171,11 @@ export function voteCollector(votes: TrueVote[]): FactListener {
         isPreVote,
         isGranted: reply.granted,
         isBehind: message.type === "request-vote" && isBehind(message, fact.before),
+        voterState: {
+          term: node.term,
+          votedFor: node.vote ? nameOf(node.vote) : undefined,
+          hasNewerLog: "lastLogTerm" in message && isBehind(message, fact.before),
+        },
         isCounted: false,
       });
     }
