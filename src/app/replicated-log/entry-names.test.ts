@@ -50,7 +50,7 @@ it.each<[object, readonly string[]]>([
 it("reads the recordings of older simulations", () => {
   const watched = watch("simulation");
   watched.send(10, append(1, { value: "" }, { value: "1.1 x=1" }, { change: {} }));
-  expect(shown(watched).names).toEqual(["no-op", "write", "members"]);
+  expect(shown(watched).names).toEqual(["no-op", "H", "members"]);
 });
 
 it("explains a no-op while it is the newest entry, if it opens its term", () => {

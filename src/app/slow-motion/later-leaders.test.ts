@@ -19,7 +19,7 @@ test("a copy from the next leader comes after its election, and commits nothing"
 
   expect(told).toMatchInlineSnapshot(`
     [
-      "0 s: host-3 appends a write as entry 26. It is not committed yet.",
+      "0 s: host-3 appends write P as entry 26. It is not committed yet.",
       "2 s: It reaches host-2: two of five. That is not a majority.",
       "28 s: host-3 gets through, and is refused. host-5 is in a newer term.",
       "43 s: host-2 wins term 67 with it. A leader keeps every entry of its log, and passes it on.",
