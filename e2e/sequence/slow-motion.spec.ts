@@ -136,6 +136,16 @@ test("a lost write opens from a link, the sentence and the log, and can be share
   await expect(sentenceOf(page)).toContainText("host-1 passes a write to host-5");
 
   await page.keyboard.press("Escape");
+  await page.locator(".to-incidents").click();
+  const card = page.locator(".card", { hasText: "Writes were lost" });
+  await card.getByRole("button", { name: text.watch }).click();
+  await expect(page).toHaveURL(/write=47-3&step=\d+-\w+/);
+  await page.keyboard.press("Escape");
+  await page
+    .locator(".panel")
+    .getByRole("button", { name: /close|hide|fold/i })
+    .click();
+
   await page
     .getByRole("gridcell", { name: /entry 47/i })
     .first()

@@ -79,7 +79,7 @@ it("has a reason at each voter that refuses", () => {
   const reasons = refusals.map((step) => drawnRefusals(step)[0]?.text.replace(/\d+$/, "N"));
   expect(new Set(reasons)).toEqual(
     new Set([
-      "pfsd: not timed out yet",
+      "pfsd: hadn’t timed out",
       "pfsd: leaders don’t vote",
       "voted for itself",
       "voted for host-N",

@@ -6,8 +6,9 @@ import {
   drawnRefusals,
 } from "../../history/tell/election-replay/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
+import type { Box } from "../layout/index.ts";
 import type { Arrow } from "./arrow.ts";
-import { type Board, arrowColor } from "./board.ts";
+import { type Board, arrowColor, boxAround } from "./board.ts";
 import { headingOn } from "./curve.ts";
 import { edgeText, refusalNote } from "./plates.ts";
 
@@ -15,8 +16,8 @@ import { edgeText, refusalNote } from "./plates.ts";
 const DIRECTIONS = 36;
 /** The gap between a voter and its note, in pixels. */
 const GAP = 7;
-/** Any other member is at least this many times as far from a note as its voter. */
-const NEARER = 1.25;
+/** Any other member is at least this many pixels further from a note than its voter. */
+const NEARER = 14;
 
 export function labelRefusals(
   board: Board,
@@ -43,17 +44,23 @@ function putAtSender(board: Board, { from, curve, kind }: Arrow, text: string): 
   if (voter === undefined) return;
 
   const curves = arrows.map((arrow) => arrow.curve);
-  const isNearest = (at: Point): boolean =>
-    centres.every(
-      (other) => other === voter || distance(at, other) >= NEARER * distance(at, voter),
-    );
+  const gapTo = (node: number, { left, top, right, bottom }: Box): number => {
+    const { x, y } = centres[node] ?? voter;
+    const nearest = { x: clamp(x, left, right), y: clamp(y, top, bottom) };
+    return distance({ x, y }, nearest) - (nodes.reach[node] ?? 0);
+  };
+
+  const isNearest = (box: Box): boolean =>
+    centres.every((_, node) => node === from || gapTo(node, box) >= gapTo(from, box) + NEARER);
   const color = arrowColor({ kind, state: "used" }, board.ground);
 
   for (const avoided of [[...curves, ...(divide?.curves ?? [])], curves, [curve]]) {
     for (const ink of board.inks(color, detailSizeOf(board.size))) {
       const plate = refusalNote(text, ink);
       const spots = spotsAround(voter, (nodes.reach[from] ?? 0) + GAP, plate, headingOn(curve, 0));
-      const spot = spots.find((at) => isNearest(at) && board.isFree(plate, at, avoided));
+      const spot = spots.find(
+        (at) => isNearest(boxAround(plate, at)) && board.isFree(plate, at, avoided),
+      );
       if (spot !== undefined) return board.put(plate, spot);
     }
   }

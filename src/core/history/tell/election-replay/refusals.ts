@@ -95,7 +95,7 @@ export function refusalsOf(
     }
 
     const isLeader = nodes.get(source)?.role === "leader";
-    return { ...refusal, text: isLeader ? "pfsd: leaders don’t vote" : "pfsd: not timed out yet" };
+    return { ...refusal, text: isLeader ? "pfsd: leaders don’t vote" : "pfsd: hadn’t timed out" };
   });
 }
 
