@@ -67,7 +67,7 @@ function columnsFrom(logs: ReplicatedLogs, start: number, followed?: number): re
   const standsOut = (index: number): boolean =>
     index === followed ||
     [...members.values()].some(({ runs }) =>
-      nameText(nameIn(logs, { index, term: termInRuns(runs, index) ?? 0 })),
+      nameText(logs, { index, term: termInRuns(runs, index) ?? 0 }),
     );
   const inView = Array.from({ length: COLUMNS }, (_, at) => start + at);
   const ends = [...edgesOf(logs), ...endsAround([...unwatched, ...inView.filter(standsOut)])];

@@ -20,6 +20,7 @@ const card = {
   cause: outage,
   elections: [],
   since: undefined,
+  until: undefined,
   titleAt: outage.begin,
   begin: outage.begin,
   end: outage.end,

@@ -39,7 +39,7 @@ test("a sentence loses its details from the end, and then becomes its gist", () 
 test("a doubt stays beside every claim, and a lost write stays uncommitted", () => {
   const writes = { index: 36, last: 36, term: 125, at: instant(0) };
   const doubt = "Health not confirmed: c lacks 1 entry. It may be slow";
-  const sentence = withCaveat(describeLoss(writes, [{}]), doubt, summaryText.unconfirmed);
+  const sentence = withCaveat(describeLoss(writes, [writes]), doubt, summaryText.unconfirmed);
   expect(wordings(sentence).slice(1)).toEqual([
     "A write was lost: entry 36 of term 125 was never committed, so Raft never reported it as saved. Health not confirmed.",
     "A write was lost before being committed. Health not confirmed.",

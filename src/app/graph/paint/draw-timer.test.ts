@@ -8,7 +8,12 @@ const track = pixelOf(timerColors(PALETTES.light).track);
 
 function drawn(share: number, middleX = 50) {
   const raster = createRaster(new Uint32Array(100 * 100), 100, 100);
-  drawTimer(raster, { x: middleX, y: 50, radius: 40, width: 4, share }, PALETTES.light, 1);
+  drawTimer(
+    raster,
+    { x: middleX, y: 50, radius: 40, width: 4, share, doubt: 0 },
+    PALETTES.light,
+    1,
+  );
   return (x: number, y: number) => raster.pixels[y * 100 + x];
 }
 

@@ -77,16 +77,19 @@ it("needs three votes of four, so a third that is reported late still comes befo
 it("blames a split for a failed round, unless an answer has crossed it", () => {
   const cut = split(0, 10) as Election["splits"][number];
   const sides = [["b"], ["a", "c", "d"]];
-  const splits = [{ ...cut, problem: { ...cut.problem, sides, confidence: "proven" as const } }];
+  const problem = { ...cut.problem, sides, confidence: "proven" as const };
   const asked = [role("b", "candidate"), ask("b", "c"), ask("b", "d")];
   const sequel = [role("c", "candidate", 3), role("c", "leader", 3)];
 
-  const told = (answers: readonly Message[]): string | undefined =>
-    replayOf(FOUR, [...asked, ...answers, ...sequel], "c", splits)
+  const told = (answers: readonly Message[], healedAt = 2_035): string | undefined =>
+    replayOf(FOUR, [...asked, ...answers, ...sequel], "c", [
+      { ...cut, problem, end: instant(healedAt) },
+    ])
       ?.folded.map(({ explanation }) => explanation)
       .join(" ");
 
   expect(told([])).toContain("had split into 2 sides");
+  expect(told([], 10_000)).toContain("Meanwhile b is cut off, and campaigns in vain.");
   expect(told([vote("c", "b", false), vote("d", "b", false)])).toMatch(
     /^(?!.*split).*did not get the 3 votes/,
   );
