@@ -1,6 +1,6 @@
 /**
- * Measures a reload after an hour of the demo: the page replays its saved session, checks Raft's
- * rules on it, and then connects.
+ * Measures a reload after an hour of the demo: the page replays its saved session, connects, and
+ * then checks Raft's rules on that past.
  */
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
@@ -86,6 +86,8 @@ async function store({ chunks, unsaved, until, url }: Saved & { url: string }): 
 interface Measured {
   readonly mainMs: number;
   readonly cpuMs: number;
+  /** The main thread's time until the rules have been checked, too. */
+  readonly checkedMs: number;
   /** There are records, and no more came. The exporter sends none. */
   readonly isWhole: boolean;
 }
@@ -112,13 +114,15 @@ async function reload(site: string, session: Saved): Promise<Measured> {
   const mainMs = await readMainMs();
   const cpuMs = chromium.cpuMs() - cpuBefore;
   const records = await page.evaluate(() => window.raftglass.records);
+  await page.until(() => !window.raftglass.isChecking);
+  const checkedMs = await readMainMs();
   await sleep(AFTERWARDS_MS);
   const isWhole = records > 0 && records === (await page.evaluate(() => window.raftglass.records));
   await page.close();
   await chromium.close();
   exporter.close();
 
-  return { mainMs, cpuMs, isWhole };
+  return { mainMs, cpuMs, checkedMs, isWhole };
 }
 
 export async function benchReload({ app }: Sites): Promise<void> {
@@ -131,13 +135,14 @@ export async function benchReload({ app }: Sites): Promise<void> {
     runs.push(await reload(app, session));
   }
 
-  const judge = (what: string, key: "mainMs" | "cpuMs"): void => {
+  const judge = (what: string, key: "mainMs" | "cpuMs" | "checkedMs"): void => {
     const ms = median(runs.map((run) => run[key]));
     judgeRatio(`after an hour of the demo: ${what}`, [ms, "ms"], [median(parsing), "parsing"]);
   };
 
   judge("main thread", "mainMs");
   judge("processor", "cpuMs");
+  judge("main thread, until the rules are checked", "checkedMs");
 
   judgeChecks(
     "the replay had ended when the page connected",

@@ -17,6 +17,8 @@ interface PageProbe {
   /** `records` without the notes of whose view the stream is, which depend on its timing. */
   readonly sentRecords: number;
   readonly state: string;
+  /** The rules of Raft have yet to be checked on a reloaded past. */
+  readonly isChecking: boolean;
   /** The playhead stands still. */
   readonly isPaused: boolean;
   /** Where a node is on the stage, in CSS pixels. */
@@ -75,6 +77,9 @@ export function publishProbe({ store, stage }: RunningApp): void {
     },
     get state() {
       return store.getState().status?.type ?? "none";
+    },
+    get isChecking() {
+      return store.getState().session?.ruleWatch?.isPostponed ?? false;
     },
     get isPaused() {
       return store.getState().session?.isPaused?.() ?? false;
