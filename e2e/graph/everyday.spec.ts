@@ -94,6 +94,8 @@ test("heartbeats need no loop of frames, and nothing is drawn after the last pac
 
   // Nor once the silent picture is grey.
   await page.clock.fastForward(70_000);
+  await page.clock.runFor(5_000);
+  await expect(raftglass.summary).toContainText("seems to have slept");
   await raftglass.idle();
   const grey = await raftglass.frames();
   await page.clock.runFor(5_000);

@@ -353,7 +353,7 @@ test("in a full legend, marks that are over give way to one that is drawn", asyn
   exporter,
 }) => {
   const entry = (name: string) => page.locator(".legend-recent").getByText(name, { exact: true });
-  await page.setViewportSize({ width: 390, height: 664 });
+  await page.setViewportSize({ width: 360, height: 664 });
   await raftglass.show(exporter.address);
   await raftglass.complete();
 

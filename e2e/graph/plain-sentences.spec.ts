@@ -40,7 +40,8 @@ test("a join and a departure are told, and a deleted node is drawn only while it
   await expect.poll(drawn).not.toContain("node-5");
   await expect(raftglass.health).toContainText("5 of 5 voters");
   await page.getByRole("button", { name: "Fold the panel" }).click();
-  await expect(page.locator(".incident-count")).toHaveText("2");
+  // A join is no incident.
+  await expect(page.locator(".incident-count")).toHaveText("1");
 });
 
 test("a vote has short sentences of one size, and a retry loses no vote", async ({

@@ -35,6 +35,7 @@ test("its files open as recordings", async ({ page, plain }) => {
     { file: "lines-without-header.ndjson", nodes: 3 },
     { file: "replay-page-without-program.html", nodes: 3 },
   ]) {
+    await page.goto("about:blank");
     await plain.open();
     await page.getByLabel("Recording").setInputFiles(pathOf(file));
     await plain.tab(pageText.panels.titles.nodes);

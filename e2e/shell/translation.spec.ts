@@ -90,6 +90,8 @@ for (const translator of BROWSERS) {
     await button(page, slowMotionText.sample.title).click();
     await expect(sentence).toContainText("host-1 GOES DOWN.");
     await page.keyboard.press("PageDown");
+    await expect(sentence).toContainText("ELECTION TIMER RUNS OUT.");
+    await page.keyboard.press("PageDown");
     await expect(sentence).toContainText("NOBODY WINS TERM 2.");
     await button(page, "host-3 votes yes").click();
     await expect(sentence).toContainText("host-2 HAS 2 OF 3: A MAJORITY.");

@@ -88,6 +88,8 @@ test("a refusal is told once, and the menu leads back to the demo", async ({ pag
   await page.getByText(headerText.source.backToDemo).click();
   await expect(source(page)).toContainText(demo.exporter);
   await expect(raftglass.badge).toHaveText("live");
+  // The page may still be loading a part from the demo.
+  await page.close();
   await demo.stop();
   stop();
 });

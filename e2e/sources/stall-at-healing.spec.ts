@@ -58,9 +58,11 @@ test("a page that stalls at a win and at a healing tells both at their true time
     expect(whileSplit.at(-1)?.text).toMatch(/two leaders/i);
     expect(whileSplit.filter(({ text }) => text.includes("host-2 leads"))).toEqual([]);
     const cards = page.locator(".card");
-    await expect(cards).toHaveCount(1);
-    await expect(cards.getByRole("heading")).toHaveText(/^Two leaders for (18|19|20)\.\d\ss$/);
-    await expect(cards).toContainText("The others elected host-2.");
+    await expect(cards.getByRole("heading")).toHaveText([
+      "Writes were lost",
+      /^Two leaders for (18|19|20)\.\d\ss$/,
+    ]);
+    await expect(cards.last()).toContainText("The others elected host-2.");
   } finally {
     await command.stop();
     await Promise.all(hosts.map(({ exporter }) => exporter.kill()));

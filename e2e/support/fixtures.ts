@@ -57,7 +57,10 @@ export async function wrongsOf(
   expected = NEVER,
 ): Promise<readonly string[]> {
   const wrongs: string[] = [];
-  context.on("weberror", (error) => wrongs.push(`thrown: ${error.error().stack ?? ""}`));
+  context.on("weberror", (thrown) => {
+    const { stack, message } = thrown.error();
+    wrongs.push(`thrown: ${stack || message}`);
+  });
 
   context.on("console", (message) => {
     const text = message.text();

@@ -112,7 +112,8 @@ export function findLayoutFaults(
           const isOutside = row !== undefined && (top < row.top || bottom > row.bottom);
           const isLarger =
             text.scrollHeight > text.clientHeight + 3 || text.scrollWidth > text.clientWidth + 1;
-          if (isOutside || (isLarger && !text.matches(".hidden"))) {
+          const isForScreenReaders = getComputedStyle(text).clipPath === "inset(50%)";
+          if (isOutside || (isLarger && !isForScreenReaders)) {
             wrongs.push(`there is no room for “${text.textContent ?? ""}”`);
           }
         }

@@ -59,6 +59,7 @@ export function createStoredValue<Value>(
     setState(value, true);
   };
 
-  followStored(key, read);
+  // Only the page's own storage has events, and a listener would keep its subscribers alive.
+  if (storages === undefined) followStored(key, read);
   return { ...store, read, update, isSaved: () => isSaved };
 }
