@@ -1,20 +1,23 @@
-/** Reads a table of logs as people type it, or copy it from a quiz, a spreadsheet or Markdown. */
-import { type Result, fail, listOf, ok } from "../../../../core/base/index.ts";
-import { MAX_VOTERS } from "../inputs/setup.ts";
-import { gridsOf } from "./cells.ts";
-import { withoutFurtherColumns } from "./further-columns.ts";
+/** Reads a table of logs, with a row or a column for each server. */
+import { type Result, fail, listOf, ok, plural } from "../../../../core/base/index.ts";
 import {
   GIVEN_LIMITS,
   type GivenLogs,
+  QUOTED_LETTERS,
   brokenRuleIn,
   nameInSentence,
   termOf,
 } from "../inputs/given-logs.ts";
-import { CRASHED, INDEX_LABEL, NO_ENTRY } from "./labels.ts";
-import { namelessQuestion, quoted, sentences } from "./notes.ts";
-import { type TableLayout, type PastedRow, countsUp, linesIn } from "./pasted-rows.ts";
-import { layoutByColumns } from "./server-columns.ts";
-import { layoutByRows } from "./server-rows.ts";
+import { MAX_VOTERS } from "../inputs/setup.ts";
+import {
+  NO_ENTRY,
+  type ServerCells,
+  type TableLayout,
+  areAlike,
+  countsUp,
+  layOut,
+} from "./table-layout.ts";
+import { tableLinesIn } from "./table-lines.ts";
 
 export interface NamedLogs {
   readonly names: readonly string[];
@@ -23,57 +26,59 @@ export interface NamedLogs {
   readonly crashed?: readonly number[];
 }
 
+const FORM = "Write a line for each server, such as S1: 1 1 2, or S2: - for an empty log.";
+const CRASHED = /^(?:crashed|down|dead|offline)$/i;
+
 /**
- * Returns the logs, with a note on all that was skipped or assumed. Or it returns a sentence on what
- * can't be read, or on the rule of Raft that the logs break.
+ * Returns the logs, with a note on all that was skipped or assumed. Or it names the line that can't
+ * be read and shows the form, or says which rule of Raft the logs break.
  */
 export function readLogTable(text: string): Result<NamedLogs & { note: string }, string> {
   if (text.length > GIVEN_LIMITS.text) {
     return fail(`A table has at most ${GIVEN_LIMITS.text} characters.`);
   }
 
-  const layout = layoutOf(text);
-  if (!layout.ok) return layout;
+  const layout = layOut(tableLinesIn(text));
+  if (!layout.ok) return fail(`${layout.error} ${FORM}`);
 
-  const { servers, header, notes } = layout.value;
-  if (servers.length === 0) return fail("Type a line of terms for each server, such as 1 1 2.");
-
+  const { servers, indexes } = layout.value;
+  if (servers.length === 0) return fail(FORM);
   if (servers.length > MAX_VOTERS) {
     return fail(
       `A cluster has at most ${MAX_VOTERS} servers, but here are ${servers.length} logs.`,
     );
   }
 
-  const read = logsIn(servers, header);
-  if (!read.ok) return read;
-
-  const { logs } = read.value;
-  const names = servers.map(({ name }, at) => name || `S${at + 1}`);
-  const doubts = [...layout.value.doubts, digitsHint(logs), read.value.note];
-  const twice = names.find((name, at) => names.indexOf(name) < at);
-  const nameless = servers.find(({ name }, at) => name === "" && names[at] === twice);
-  if (nameless !== undefined) return fail(namelessQuestion(nameless));
-
-  if (twice !== undefined) {
-    return fail(sentences([`Two servers are called ${twice}. Give each its own name.`, ...doubts]));
+  const shown: (readonly number[])[] = [];
+  for (const server of servers) {
+    const terms = termsIn(server, layout.value);
+    if (!terms.ok) return fail(`${terms.error} ${FORM}`);
+    shown.push(terms.value);
   }
 
-  const broken = brokenRuleIn(logs, namesAsTyped(servers));
-  if (broken !== undefined) {
-    const stray = strayRowIn(layout.value, logs);
-    if (stray === undefined) return fail(sentences([broken, ...doubts]));
+  const start = Number(indexes[0]?.text ?? 1);
+  const whole = fromIndexOne(shown, start);
+  if (!whole.ok) {
     return fail(
-      `Is ${quoted(stray)} in line ${stray.line} a server’s log? If not, delete it. As a log, it doesn’t fit: ${broken}`,
+      `Line ${indexes[0]?.line}: the indexes begin at ${start}, but ${whole.error}. ` +
+        "Delete the indexes to count from 1.",
     );
   }
 
+  const { logs } = whole.value;
+  const doubts = [indexHint(layout.value), whole.value.note];
+  const typedNames = servers.map(({ name, line }) => name || `Line ${line}`);
+  const broken = brokenRuleIn(logs, typedNames);
+  if (broken !== undefined) return fail(sentences([broken, ...doubts]));
+
+  const names = servers.map(({ name }, at) => name || `S${at + 1}`);
   const crashed = servers.flatMap(({ remarks }, server) =>
     remarks.some((remark) => CRASHED.test(remark)) ? [server] : [],
   );
   const down = names.filter((_, server) => crashed.includes(server)).map(nameInSentence);
 
   const note = sentences([
-    ...notes,
+    titleNote(layout.value),
     ...doubts,
     down.length > 0 && `${listOf(down)} will be down.`,
     servers.some(({ remarks }) => remarks.some((remark) => !CRASHED.test(remark))) &&
@@ -88,72 +93,32 @@ export function writeLogTable({ names, logs, crashed = [] }: NamedLogs): string 
   return lines.map((line, at) => (crashed.includes(at) ? `${line} (crashed)` : line)).join("\n");
 }
 
-function layoutOf(text: string): Result<TableLayout, string> {
-  const lines = linesIn(text);
-  for (const grid of gridsOf(lines)) {
-    const columns = layoutByColumns(grid, lines);
-    if (columns !== undefined) return columns;
-    const narrowed = withoutFurtherColumns(grid, lines);
-    if (narrowed !== undefined) return narrowed.ok ? layoutByRows(narrowed.value) : narrowed;
-  }
-  return layoutByRows({ lines, further: [] });
-}
-
-/** Finds a doubtful row that breaks a rule of Raft when it is added to the certain logs. */
-function strayRowIn({ servers, doubtful }: TableLayout, logs: GivenLogs): PastedRow | undefined {
-  const plain = servers.filter((row) => !doubtful.includes(row));
-  const breakRule = (rows: readonly PastedRow[]): boolean =>
-    brokenRuleIn(
-      rows.map((row) => logs[servers.indexOf(row)] ?? []),
-      [],
-    ) !== undefined;
-  return breakRule(plain) ? undefined : doubtful.find((row) => breakRule([...plain, row]));
-}
-
-/**
- * The servers' names for error messages. A log without a name is called "Line 3" or "Log 3",
- * because the user has not seen its default name yet.
- */
-function namesAsTyped(servers: readonly PastedRow[]): readonly string[] {
-  const haveOwnLines = new Set(servers.map(({ line }) => line)).size === servers.length;
-  return servers.map(
-    ({ name, line }, at) => name || (haveOwnLines ? `Line ${line}` : `Log ${at + 1}`),
-  );
-}
-
-/** A hint for a term such as "112", which may be three terms that have lost their spaces. */
-function digitsHint(logs: GivenLogs): string | false {
-  const term = logs.flat().find((each) => each > 9 && /^1*2*3*4*5*6*7*8*9*$/.test(String(each)));
-  if (term === undefined || logs.some((log) => log.length > 1)) return false;
-  const spaced = String(term).split("").join(" ");
-  return `${term} is read as the term of one entry. Is each digit an entry? Then write ${spaced}.`;
-}
-
-function logsIn(
-  servers: readonly PastedRow[],
-  header: PastedRow | undefined,
-): Result<{ logs: GivenLogs; note?: string }, string> {
-  const indexed = servers.find(({ indexes }) => indexes.length > 0);
-  const start = Number(header?.words[0] ?? indexed?.indexes[0] ?? 1);
-  const shown: (readonly number[])[] = [];
-  for (const row of servers) {
-    const terms = termsIn(row);
-    if (!terms.ok) return fail(`Line ${row.line}: ${terms.error}`);
-    const { indexes, words } = row;
-    const isInOrder = indexes.length === words.length && countsUp([start - 1, ...indexes]);
-    if (indexes.length > 0 && !isInOrder) {
-      return fail(`Line ${row.line}: the indexes of its entries must count up from ${start}.`);
-    }
-    shown.push(terms.value);
+function termsIn(
+  server: ServerCells,
+  { servers, indexes }: TableLayout,
+): Result<readonly number[], string> {
+  const { line, name, entries } = server;
+  const terms: number[] = [];
+  for (const [at, entry] of entries.entries()) {
+    const term = NO_ENTRY.test(entry.text)
+      ? fail(`entry ${at + 1} is missing, but a log has no gaps.`)
+      : termOf(entry.text);
+    if (!term.ok) return fail(`Line ${entry.line}: ${term.error}`);
+    terms.push(term.value);
   }
 
-  const whole = fromIndexOne(shown, start);
-  if (whole.ok) return whole;
+  if (terms.length > GIVEN_LIMITS.entries) {
+    return fail(`Line ${line}: a log has at most ${GIVEN_LIMITS.entries} entries.`);
+  }
+  if (indexes.length > 0 && terms.length > indexes.length) {
+    return fail(`Line ${entries.at(-1)?.line}: a log has more terms than there are indexes.`);
+  }
+  if (name.length > GIVEN_LIMITS.name) {
+    return fail(`Line ${line}: a name has at most ${GIVEN_LIMITS.name} characters.`);
+  }
 
-  return fail(
-    `The indexes ${header ? `in line ${header.line} ` : ""}begin at ${start}, but ${whole.error}. ` +
-      `Delete ${header ? "that line" : "the indexes"} to count from 1.`,
-  );
+  const isTaken = name !== "" && servers.find((each) => each.name === name) !== server;
+  return isTaken ? fail(`Line ${line}: two servers are called ${name}.`) : ok(terms);
 }
 
 /**
@@ -184,18 +149,28 @@ function fromIndexOne(
   });
 }
 
-function termsIn({ name, words }: PastedRow): Result<readonly number[], string> {
-  const { entries, name: longest } = GIVEN_LIMITS;
-  if (words.length > entries) return fail(`a log has at most ${entries} entries.`);
-  if (INDEX_LABEL.test(name)) return fail("a table has one row of indexes, which count up from 1.");
+function titleNote({ titles }: TableLayout): string | false {
+  const [first] = titles;
+  if (first === undefined) return false;
 
-  const terms: number[] = [];
-  for (const [at, word] of words.entries()) {
-    if (NO_ENTRY.test(word)) return fail(`entry ${at + 1} is missing, but a log has no gaps.`);
-    const term = termOf(word);
-    if (!term.ok) return term;
-    terms.push(term.value);
-  }
+  const words = first.cells.join(" ").trim();
+  const quote = words.length > QUOTED_LETTERS ? `${words.slice(0, QUOTED_LETTERS)}…` : words;
+  const lines = titles.length === 1 ? first.line : `${first.line} to ${titles.at(-1)?.line}`;
+  const are = plural(titles.length, "is", "are");
+  return `${plural(titles.length, "Line")} ${lines} ${are} skipped, with "${quote}".`;
+}
 
-  return name.length > longest ? fail(`a name has at most ${longest} characters.`) : ok(terms);
+/** A first log of 1, 2, 3 may be the indexes, unless it is named like the next. */
+function indexHint({ indexes, servers: [first, second] }: TableLayout): string | false {
+  if (indexes.length > 0 || !first || !second || areAlike(first.name, second.name)) return false;
+  const which = first.line === second.line ? `The column "${first.name}"` : `Line ${first.line}`;
+  return (
+    first.entries.length > 1 &&
+    countsUp(first.entries) &&
+    `${which} is read as a log. If it has the indexes, begin it with "index".`
+  );
+}
+
+function sentences(all: readonly (string | false | undefined)[]): string {
+  return all.filter(Boolean).join(" ");
 }

@@ -101,7 +101,6 @@ test.each([1, 2, 3])("random tables of seed %i read back, and skipped lines are 
       if (random.happens(150)) lines.push(form.hasCells ? row("", []) : "");
     }
 
-    lines.push(...titles(1).filter((title) => !above.includes(title)));
     const text = lines.join(pick(random, ["\n", "\r\n"]));
     const table = readLogTable(text);
     expect({ text, table }).toMatchObject({ text, table: { value: { names, logs } } });
@@ -129,16 +128,6 @@ const GRIDS: Record<string, (rows: Cells) => readonly string[]> = {
         .trimEnd(),
     ),
 };
-const FURTHER = [
-  ["Current term", "12"],
-  ["Term", "12"],
-  ["Role", "follower"],
-  ["votedFor", "S1"],
-  ["Voted for", "2"],
-  ["commitIndex", "1"],
-  ["Last log index", "7"],
-] as const;
-
 interface Cluster {
   readonly names: readonly string[];
   readonly logs: ReturnType<typeof randomLogs>;
@@ -172,62 +161,33 @@ function entriesOf({ logs }: Cluster): Cells {
   );
 }
 
-function stateOf({ names }: Cluster, random: RandomGenerator): readonly string[] {
-  const [label, value] = pick(random, FURTHER);
-  return [label, ...names.map(() => value)];
-}
-
 function serverColumns(cluster: Cluster, random: RandomGenerator): Cells {
   const rows = [
     [pick(random, ["index", "Log index", "#", ""]), ...cluster.names],
     ...entriesOf(cluster),
   ];
-  if (random.happens(400)) return rows.map((cells) => cells.slice(1));
-  if (random.happens(500)) return rows;
-  return rows.toSpliced(pick(random, [1, rows.length]), 0, stateOf(cluster, random));
+  return random.happens(400) ? rows.map((cells) => cells.slice(1)) : rows;
 }
 
-function furtherColumns(cluster: Cluster, random: RandomGenerator): Cells {
+function serverRows(cluster: Cluster, random: RandomGenerator): Cells {
+  const columns = [
+    [pick(random, ["index", "Server", ""]), ...cluster.names],
+    ...entriesOf(cluster),
+  ];
+  return ["", ...cluster.names].map((_, row) => columns.map((cells) => cells[row] ?? ""));
+}
+
+function wholeLogs({ names, logs }: Cluster, random: RandomGenerator): Cells {
   const by = pick(random, [" ", ",", ", "]);
-  const names = ["Server", ...cluster.names];
-  const whole = ["Log", ...cluster.logs.map((log) => log.join(by))];
-  const columns = [names, ...(random.happens(500) ? [whole] : entriesOf(cluster))];
-  for (let count = random.between(1, 3); count > 0; count -= 1) {
-    columns.splice(pick(random, [1, columns.length]), 0, stateOf(cluster, random));
-  }
-  return names.map((_, row) => columns.map((cells) => cells[row] ?? ""));
+  return [["Server", "Log"], ...logs.map((log, at) => [names[at] ?? "", log.join(by) || "-"])];
 }
 
 describe.each([
   ["a column for each server", serverColumns],
-  ["further columns", furtherColumns],
+  ["a row for each server", serverRows],
+  ["each log in one cell", wholeLogs],
 ])("random tables with %s", (_, cellsOf) => {
   test.each(Object.entries(GRIDS))("read back from %s", (_, write) => {
     expect(misread(readBack((cluster, random) => write(cellsOf(cluster, random))))).toEqual([]);
   });
-
-  test("read back from a PDF, which loses empty cells, or get a question", () => {
-    const rounds = readBack((cluster, random) =>
-      cellsOf(cluster, random).map((cells) => cells.filter(Boolean).join(" ")),
-    );
-    const answered = rounds.filter(({ table }) => table.ok || !/: which .*\?/.test(table.error));
-    expect(answered.length).toBeGreaterThan(0);
-    expect(misread(answered)).toEqual([]);
-  });
-});
-
-const LINES: Record<string, (name: string, terms: string, server: number) => string> = {
-  "below their names": (name, terms) => `${name}:\n${terms}`,
-  "in a numbered list": (name, terms, server) => `${server + 1}. ${name}: ${terms}`,
-  "in wrapped lines": (name, terms) => `${name}: ${terms.replace(/(\d+ \d+) /g, "$1\n    ")}`,
-  "beside their state": (name, terms) => `${name}: currentTerm=12, log=[${terms}], votedFor=2`,
-};
-
-test.each(Object.entries(LINES))("random logs %s read back, with a line of state", (_, write) => {
-  const rounds = readBack(({ names, logs }, random) =>
-    logs
-      .map((log, server) => write(names[server] ?? "", log.join(" "), server))
-      .toSpliced(pick(random, [0, logs.length]), 0, pick(random, FURTHER).join(": ")),
-  );
-  expect(misread(rounds)).toEqual([]);
 });

@@ -13,19 +13,7 @@ export const QUOTED_LETTERS = 24;
 export function termOf(word: string): Result<Term, string> {
   const term = /^\d+$/.test(word) ? Number(word) : 0;
   if (term >= 1 && term <= GIVEN_LIMITS.term) return ok(term);
-  if (/^[([{<]?\d+[ ,;:/@]+\d+[)\]}>]?$/.test(word)) return fail(pairRefusal(word));
-  const advice = term > GIVEN_LIMITS.term ? " Put a space between the terms of two entries." : "";
-  return fail(
-    `"${word.slice(0, QUOTED_LETTERS)}" is not a term. Write only the term of each entry, ` +
-      `from 1 to ${GIVEN_LIMITS.term}, or a dash for an empty log.${advice}`,
-  );
-}
-
-export function pairRefusal(pair: string): string {
-  return (
-    `"${pair.slice(0, QUOTED_LETTERS)}" is not a term, but looks like a pair of index and term. ` +
-    "Write only the term of each entry, such as S1: 1 1 2."
-  );
+  return fail(`"${word.slice(0, QUOTED_LETTERS)}" is not a term from 1 to ${GIVEN_LIMITS.term}.`);
 }
 
 /** A name such as "a", "leader" or "2" would read as a word or a number, so it is quoted. */

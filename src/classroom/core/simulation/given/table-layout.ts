@@ -1,0 +1,296 @@
+/** Finds a table's title, its indexes, and the cells of each server, in a row or in a column. */
+import { type Result, fail, ok } from "../../../../core/base/index.ts";
+import { GIVEN_LIMITS } from "../inputs/given-logs.ts";
+import { REMARK, type TableLine, WORD, cutAtSeparator } from "./table-lines.ts";
+
+interface Cell {
+  readonly line: number;
+  readonly text: string;
+}
+
+export interface ServerCells {
+  readonly line: number;
+  /** Empty if the table gives none. */
+  readonly name: string;
+  readonly entries: readonly Cell[];
+  readonly remarks: readonly string[];
+  /** Only a space stands between the name and the terms. */
+  readonly isSpaced?: boolean;
+}
+
+export interface TableLayout {
+  readonly titles: readonly TableLine[];
+  readonly indexes: readonly Cell[];
+  readonly servers: readonly ServerCells[];
+}
+
+export const NO_ENTRY = /^(?:[-–—_∅]?|empty|none)$/i;
+const INDEX_LABEL = /^(?:(?:log )?(?:index|indexes|indices|idx)|#)$/i;
+/** A name has a letter or a colon, or is an IP address. */
+const NAME = /\p{L}|:$|^(?:\d+\.){3}\d+$/u;
+const NAMES_LABEL = /^(?:server|node|name)s?$/i;
+const LOG_LABEL = /^(?:logs?|terms|entries)$/i;
+/** State that is written like a log, as in "Current term: 3". */
+const STATE_LABEL = /term\b|commit|\bvote(?!r)|index/i;
+/** Titles that read like a name and a term, as in "Figure 7". */
+const CAPTION = /^\W*(?:fig|figure|table|exercise|problem|question|quiz|task)\b|^#+ +\p{L}/iu;
+
+const isNumber = (text: string): boolean => /^\d+$/.test(text);
+const isEntry = (text: string): boolean =>
+  /^[[(]?\d[\d\s,;)\]]*$/.test(text) || NO_ENTRY.test(text);
+
+const hasColon = ({ cells }: TableLine): boolean => cells[0]?.endsWith(":") === true;
+
+export function layOut(lines: readonly TableLine[]): Result<TableLayout, string> {
+  const heading = lines.findIndex((line, at) => namesColumns(line, lines.slice(at + 1)));
+  const above = lines.slice(0, Math.max(0, heading));
+  const [names, ...body] = lines.slice(heading);
+  const hasColumns = heading >= 0 && above.every((line) => !isEntry(line.cells[0] ?? ""));
+  return names && hasColumns ? byColumns(above, names, body) : byRows(lines);
+}
+
+/** Whether two names are of one series, as S1 and S2, or a and b. */
+export function areAlike(one: string, other: string): boolean {
+  const stemOf = (name: string): string => name.replace(/\d+|\b\p{L}\b/gu, "#");
+  return one !== other && stemOf(one) === stemOf(other);
+}
+
+export function countsUp(cells: readonly Cell[]): boolean {
+  const first = Number(cells[0]?.text);
+  return cells.every(({ text }, at) => isNumber(text) && Number(text) === first + at);
+}
+
+/** Takes the remarks out of a server's name and entries. */
+function serverOf(line: number, label: string, cells: readonly Cell[]): ServerCells {
+  const texts = [label, ...cells.map(({ text }) => text)];
+  const remarks = texts.flatMap((text) => Array.from(text.matchAll(REMARK), ([, is = ""]) => is));
+  const name = label.replace(REMARK, "").replace(/^\((.+)\):?$|^(\w)\)$|(.*):$/, "$1$2$3");
+
+  const entries = cells.flatMap((cell) => {
+    const text = cell.text.replace(REMARK, "").trim();
+    return text === "" && cell.text !== "" ? [] : [{ ...cell, text }];
+  });
+  const length = entries.findLastIndex(({ text }) => !NO_ENTRY.test(text)) + 1;
+  return { line, name: name.trim(), entries: entries.slice(0, length), remarks };
+}
+
+// A row for each server.
+
+function byRows(all: readonly TableLine[]): Result<TableLayout, string> {
+  const start = all.findIndex((line) => !isTitle(line, all));
+  const titles = all.slice(0, Math.max(0, start));
+  const [first, ...below] = all.slice(titles.length);
+  if (first === undefined) return ok({ titles, indexes: [], servers: [] });
+
+  const top = rowOf(first);
+  const rows = below.map((line) => rowOf(line, NAMES_LABEL.test(top.name)));
+  const isLabelled = INDEX_LABEL.test(top.name) || NAMES_LABEL.test(top.name);
+  const isAboveNames = top.name === "" && rows.length > 0 && rows.every(({ name }) => name !== "");
+  const hasIndexes = top.entries.length > 0 && countsUp(top.entries);
+  // "Server 1 2 3" is a server's log, unless another line is Server 1.
+  const numbers = rows
+    .filter(({ name }) => name === top.name)
+    .map(({ entries }) => entries[0]?.text);
+  const isNumberedServer = numbers.length > 0 && !numbers.includes(top.entries[0]?.text);
+
+  const footnote = below.find((line) => [top, ...rows].every((row) => isFootnote(line, row)));
+  if (footnote) return fail(`Line ${footnote.line} is not a server’s log.`);
+
+  if (isLogHeading(first)) return named({ titles, indexes: [], servers: rows });
+  if (hasIndexes && (isLabelled || isAboveNames) && !isNumberedServer) {
+    return named({ titles, indexes: top.entries, servers: rows });
+  }
+  return named({ titles, indexes: [], servers: [top, ...below.map((line) => rowOf(line))] });
+}
+
+/** Whether the line is the heading "Server, Log". */
+function isLogHeading({ cells: [corner = "", log = "", ...others] }: TableLine): boolean {
+  return NAMES_LABEL.test(corner) && LOG_LABEL.test(log) && others.length === 0;
+}
+
+/** Whether a line above the table is a title: one that isn't written like the table's last row. */
+function isTitle(line: TableLine, all: readonly TableLine[]): boolean {
+  const last = all.at(-1) ?? line;
+  const { name, entries } = rowOf(line);
+  const [first = ""] = line.cells;
+  if (CAPTION.test(line.text)) return true;
+  if (line === last || !/\p{L}{2}/u.test(line.text)) return false;
+  if (all.some(({ cells }) => areAlike(first, cells[0] ?? ""))) return false;
+
+  const terms = entries.filter(({ text }) => isNumber(text)).length;
+  if (terms > 1 || name === "" || INDEX_LABEL.test(name)) return false;
+
+  // Other headings must not be skipped, or their columns would pass for terms.
+  const isProse = line.text.includes(", ") && !last.text.includes(", ");
+  const hasCells = line.isSeparated && line.cells.filter(Boolean).length > 1 && !isProse;
+  if (hasCells && last.isSeparated) return false;
+  if (NAMES_LABEL.test(first) && (terms > 0 || STATE_LABEL.test(line.text))) return false;
+
+  if (entries.length === 0) return !NO_ENTRY.test(line.cells.at(-1) ?? "");
+  const isWrittenAlike = line.isSeparated === last.isSeparated && hasColon(line) === hasColon(last);
+  const isShort = entries.length === 1 && name.length <= GIVEN_LIMITS.name;
+  return !(isWrittenAlike && isShort && (terms === 1 || entries[0]?.text.length === 1));
+}
+
+/** Whether a line has only words, and isn't a server like the `other` with an empty log. */
+function isFootnote(line: TableLine, other: ServerCells): boolean {
+  const { name, entries } = rowOf(line);
+  const isMarked = line.isSeparated || hasColon(line) || NO_ENTRY.test(line.cells.at(-1) ?? "");
+  return entries.length === 0 && !isMarked && !areAlike(name, other.name);
+}
+
+/** `hasName`: the first cell is a name, even if it is a number. */
+function rowOf({ line, cells: all, isSeparated }: TableLine, hasName = false): ServerCells {
+  const isSpaced = !isSeparated && all[0]?.endsWith(":") !== true;
+  const cells = isSpaced ? wordsOf(all) : all;
+  const [first = ""] = cells;
+  const isNamed = first === "" || (NAME.test(first) && !isEntry(first)) || (hasName && isSeparated);
+
+  // In "S1 1, 1, 2", the first cell has the name and a term.
+  const [, typedName, term] = /^(\D\S*\d|\D.* ) +(\d+)$/.exec(first) ?? [];
+  const rest = term === undefined ? cells.slice(Number(isNamed)) : [term, ...cells.slice(1)];
+
+  // A table may have each whole log in one cell.
+  const terms = isNamed && rest.length === 1 ? cutAtSeparator(rest[0] ?? "").cells : rest;
+  const entries = terms.map((text) => ({ line, text }));
+  return { ...serverOf(line, isNamed ? (typedName ?? first) : "", entries), isSpaced };
+}
+
+/** Joins the words before the first term into one name. */
+function wordsOf(cells: readonly string[]): readonly string[] {
+  const found = cells.findIndex(isEntry);
+  const end = found < 0 ? cells.length : found;
+  return end === 0 ? cells : [cells.slice(0, end).join(" "), ...cells.slice(end)];
+}
+
+/** Completes a name such as "Server 1", whose number was read as a term. */
+function withWholeName(server: ServerCells, all: readonly ServerCells[]): ServerCells {
+  const numbered = ({ name, entries }: ServerCells): string => `${name} ${entries[0]?.text}`;
+  if (server.isSpaced !== true || !/^\D{3,}$/.test(server.name)) return server;
+
+  const name = numbered(server);
+  const isOfSeries = all.some(
+    (each) => areAlike(name, each.name) || areAlike(name, numbered(each)),
+  );
+  return isOfSeries ? { ...server, name, entries: server.entries.slice(1) } : server;
+}
+
+/** Refuses rows that have no name, or one that no server has. */
+function named(layout: TableLayout): Result<TableLayout, string> {
+  const servers = layout.servers.map((server) => withWholeName(server, layout.servers));
+  const nameless = servers.find(({ name }) => name === "");
+  if (nameless && servers.some(({ name }) => name !== "")) {
+    return fail(`Line ${nameless.line} has no name, unlike others.`);
+  }
+
+  const other = servers.find(({ name }) => STATE_LABEL.test(name) || CAPTION.test(name));
+  if (other === undefined) return ok({ ...layout, servers });
+  return fail(
+    INDEX_LABEL.test(other.name)
+      ? `Line ${other.line}: the indexes must stand above the logs, and count up.`
+      : `Line ${other.line} is not a server’s log.`,
+  );
+}
+
+// A column for each server.
+
+interface Heading {
+  readonly text: string;
+  /** Its position in aligned text. */
+  readonly from: number;
+}
+
+const HEADING = /\S+(?: \d+\b)?(?: ?\(\p{L}{2}[^()]*\))*/gu;
+
+function headingsOf({ text, cells, isSeparated }: TableLine): readonly Heading[] {
+  if (isSeparated) return cells.map((cell) => ({ text: cell, from: 0 }));
+  const phrases = /\S {2,}\S/.test(text) ? /\S+(?: \S+)*/g : HEADING;
+  return Array.from(text.matchAll(phrases), (found) => ({ text: found[0], from: found.index }));
+}
+
+/** Whether the line has the servers' names, and only entries stand below it. */
+function namesColumns(line: TableLine, below: readonly TableLine[]): boolean {
+  const texts = headingsOf(line).map(({ text }) => text.replace(REMARK, "").trim());
+  const [corner = "", ...others] = texts;
+  const areNames = !isNumber(corner) && others.length > 0 && others.every((text) => !isEntry(text));
+  const isNameless = ({ cells }: TableLine): boolean =>
+    isEntry((cells[0] ?? "").replace(REMARK, ""));
+  if (!areNames || below.length === 0 || isLogHeading(line) || !below.every(isNameless)) {
+    return false;
+  }
+
+  if (line.text.includes(", ") && !below[0]?.text.includes(", ")) return false;
+  if (INDEX_LABEL.test(corner) || areAlike(texts.at(-1) ?? "", texts.at(-2) ?? "")) return true;
+  const isCut = line.isSeparated ? below[0]?.isSeparated === true : /\S {2,}\S/.test(line.text);
+  return isCut && !CAPTION.test(line.text);
+}
+
+function byColumns(
+  titles: readonly TableLine[],
+  heading: TableLine,
+  body: readonly TableLine[],
+): Result<TableLayout, string> {
+  const headings = [...headingsOf(heading)];
+  const indent = headings[0]?.from ?? 0;
+  const hasBlankCorner = body.every(({ text }) => text.search(/\S(?!\S)/) < indent);
+  if (hasBlankCorner) headings.unshift({ text: "", from: 0 });
+
+  const rows: (readonly string[])[] = [];
+  for (const line of body) {
+    const cells = heading.isSeparated ? line.cells : alignedCells(line, headings);
+    if (cells === undefined || cells.length > headings.length) {
+      return fail(
+        `Line ${line.line}: its terms don’t stand below the names in line ${heading.line}.`,
+      );
+    }
+    rows.push(cells);
+  }
+
+  const columns = headings.map(({ text }, at) =>
+    serverOf(
+      heading.line,
+      text,
+      body.map(({ line }, row) => ({ line, text: rows[row]?.[at] ?? "" })),
+    ),
+  );
+  const [corner, ...others] = columns;
+  if (corner === undefined || !(corner.name === "" || INDEX_LABEL.test(corner.name))) {
+    return withoutStrayColumn({ titles, indexes: [], servers: columns });
+  }
+
+  const wrong = corner.entries.find((_, at, all) => !countsUp(all.slice(0, at + 1)));
+  if (wrong) return fail(`Line ${wrong.line}: the indexes must count up.`);
+  return withoutStrayColumn({ titles, indexes: corner.entries, servers: others });
+}
+
+/** Refuses a column that is likely something else, as in "Nr, S1, S2" or "S1, S2, Copies". */
+function withoutStrayColumn(layout: TableLayout): Result<TableLayout, string> {
+  const { servers } = layout;
+  const apart = servers.filter(({ name }) => !servers.some((each) => areAlike(name, each.name)));
+  const stray = apart.find(
+    ({ name }) =>
+      name === "" ||
+      STATE_LABEL.test(name) ||
+      (apart.length < servers.length && !/lead/i.test(name)),
+  );
+  if (stray === undefined) return ok(layout);
+  return fail(
+    `Line ${stray.line}: the column "${stray.name}" is not a server’s log. ` +
+      'Only a first column called "index" may be something else.',
+  );
+}
+
+/** A line with fewer words than there are columns must have each word below its heading. */
+function alignedCells(
+  { text }: TableLine,
+  headings: readonly Heading[],
+): readonly string[] | undefined {
+  const words = [...text.matchAll(WORD)];
+  if (words.length >= headings.length) return words.map(([word]) => word);
+
+  const cells = headings.map(({ text: { length }, from }, at) => {
+    const end = length === 0 ? (headings[at + 1]?.from ?? 0) : from + length;
+    return words.find((word) => word.index < end && from < word.index + word[0].length)?.[0] ?? "";
+  });
+  return cells.filter(Boolean).length === words.length ? cells : undefined;
+}

@@ -1,0 +1,83 @@
+/** Cuts the lines of a typed or pasted table into cells. */
+import { cellsIn } from "../../../../core/base/index.ts";
+
+export interface TableLine {
+  /** Counted from 1. */
+  readonly line: number;
+  readonly text: string;
+  /** A name before a colon is the first cell, and keeps its colon. */
+  readonly cells: readonly string[];
+  /** Whether it is cut at tabs, bars, semicolons or commas, and so can have empty cells. */
+  readonly isSeparated: boolean;
+}
+
+/** A remark, such as "(crashed)". "(a)" is a name, and "(1, 2)" a mistake. */
+export const REMARK = /\((\p{L}{2}[^()]*)\)/gu;
+/** A word of aligned text. A remark is one word. */
+export const WORD = /\(\p{L}{2}[^()]*\)|\S+/gu;
+
+const SEPARATORS = ["\t", "|", ";", ","];
+/** An empty row, a rule, a code fence, or Excel's `sep=;`. */
+const NO_CONTENT = /^(?:[\s,;|"]*|[\s|:+=-]*[-=]{2}[\s|:+=-]*|```.*|sep=.)$/;
+/** Markdown's shortest rule, `|-|-|`. Further down, such a row is an empty log. */
+const SHORT_RULE = /^[\s|:-]+$/;
+const LIST_MARK = /^ *(?:[-*•]|\d+\.) +(?=\p{L})/u;
+const NAME_AND_REST = /^([^\t|;"]+(?::(?=\s|$)| =)|[^\t|;",:]+:)(.*)$/;
+
+export function tableLinesIn(table: string): readonly TableLine[] {
+  const texts = table.split(/\r\n?|\n/).map(plainText);
+  const belowHeading = texts.findIndex((text) => text.includes("|")) + 1;
+  const isRule = (text: string, at: number): boolean =>
+    at === belowHeading && text.includes("|") && SHORT_RULE.test(text);
+
+  const lines = texts.flatMap((text, at) =>
+    NO_CONTENT.test(text) || isRule(text, at) ? [] : [{ line: at + 1, text, ...cut(text) }],
+  );
+  return withoutMargin(lines);
+}
+
+/**
+ * Evens out what editors do to a line, and puts each remark in brackets of its own. Figure 7 of the
+ * paper has "leader for term 8" in place of a name.
+ */
+function plainText(line: string): string {
+  return line
+    .normalize("NFKC")
+    .replace(/[\ufeff\u200b]|\*\*|(?<!`)`(?!`)/g, "")
+    .replace(LIST_MARK, "")
+    .replace(/^(\W*(?<!\()leader) (for term \d+)/i, "$1 ($2)")
+    .replace(/(?<!\()leader for term \d+/i, "($&)")
+    .replace(REMARK, (remark) => remark.replace(/, */g, ")("));
+}
+
+function cut(text: string): Pick<TableLine, "cells" | "isSeparated"> {
+  const [, name, rest = ""] = NAME_AND_REST.exec(text) ?? [];
+  if (name === undefined) return cutAtSeparator(text);
+
+  const { cells } = cutAtSeparator(rest.replace(/^ *[\t|;,]/, ""));
+  return { cells: [name.replace(/=$/, ":").trim(), ...cells], isSeparated: false };
+}
+
+/** Cuts at one kind of separator only, so that pairs such as "1,1 2,2" don't pass for terms. */
+export function cutAtSeparator(text: string): Pick<TableLine, "cells" | "isSeparated"> {
+  const inner = text.replace(/^ *\[([^[\]]*)\] *$/, "$1");
+  const separator = SEPARATORS.find((sign) => inner.includes(sign));
+  if (separator === undefined) return { cells: inner.match(WORD) ?? [], isSeparated: false };
+
+  const cells =
+    separator === "|" ? inner.replace(/^ *\|/, "").split("|") : cellsIn(inner, separator);
+  return { cells: (cells ?? [inner]).map((cell) => cell.trim()), isSeparated: true };
+}
+
+/** Removes the empty columns to the left of a spreadsheet's table, and empty cells to its right. */
+function withoutMargin(lines: readonly TableLine[]): readonly TableLine[] {
+  const starts = lines.flatMap(({ cells, isSeparated }) =>
+    isSeparated ? cells.findIndex(Boolean) : [],
+  );
+  const margin = Math.max(0, Math.min(...starts));
+
+  return lines.map((line) => ({
+    ...line,
+    cells: line.cells.slice(line.isSeparated ? margin : 0, line.cells.findLastIndex(Boolean) + 1),
+  }));
+}
