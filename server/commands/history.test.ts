@@ -137,7 +137,6 @@ describe("files as people save them", () => {
   it.each<[string, (text: string) => Buffer]>([
     ["with Windows' line ends", (text) => Buffer.from(text.replaceAll("\n", "\r\n"))],
     ["in UTF-16 with its mark", (text) => Buffer.from(`\uFEFF${text}`, "utf16le")],
-    ["in UTF-16 without a mark", (text) => Buffer.from(text, "utf16le")],
     ["in UTF-8 with a mark", (text) => Buffer.from(`\uFEFF${text}`)],
     ["packed with gzip", (text) => gzipSync(text)],
     [

@@ -2,7 +2,8 @@
 import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
-import { type Result, fail, groupBy, listOf, ok } from "../../src/core/base/index.ts";
+import { type Result, fail, groupBy, listOf } from "../../src/core/base/index.ts";
+import { decodeText } from "../../src/core/inputs/index.ts";
 import {
   EXERCISES,
   Judge,
@@ -35,7 +36,7 @@ interface MarkedHandIn {
 
 /** Prints a line for each student and link. `path`: a text file, or `-` for stdin. */
 export async function judgeExercises(path: string, isJson: boolean, io: Io): Promise<ExitCode> {
-  const read = await readBytes(path, io);
+  const read = await readText(path, io);
   if (!read.ok) return exitWith(io, read.error);
 
   const { handIns, skipped } = readHandIns(read.value);
@@ -85,11 +86,15 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
   return done === handIns.length ? EXIT.done : EXIT.wrong;
 }
 
-async function readBytes(path: string, { input }: Io): Promise<Result<Buffer, string>> {
+async function readText(path: string, { input }: Io): Promise<Result<string, string>> {
   try {
     const bytes = await (path === "-" ? buffer(input ?? process.stdin) : readFile(path));
-    if (bytes.toString("latin1", 0, 4) !== "PK\u0003\u0004") return ok(bytes);
-    return fail("This is a spreadsheet or a ZIP archive. Save the links as CSV or plain text.");
+    if (bytes.toString("latin1", 0, 4) === "PK\u0003\u0004") {
+      return fail("This is a spreadsheet or a ZIP archive. Save the links as CSV or plain text.");
+    }
+
+    const text = decodeText(bytes);
+    return text.ok ? text : fail(`The file can't be read. ${text.error}`);
   } catch (error) {
     return fail(error instanceof Error ? error.message : String(error));
   }

@@ -122,6 +122,14 @@ describe("raftglass WHAT…", () => {
     expect(await file.text()).toBe(BEFORE.join(""));
   });
 
+  it("names the encoding of a stream that it can't read", async () => {
+    const input = new PassThrough();
+    input.write(Buffer.from(BEFORE.join(""), "utf16le"));
+    const running = startCommand(["-", ...PORTS], await folderOf(PAGE), { input });
+    expect(await running.code).toBe(1);
+    expect(running.err.join()).toContain("It is in UTF-16 without a byte order mark.");
+  });
+
   it.each([
     ["no-such.log", 1, "no-such.log: there is no such file."],
     ["etcd/no-such", 1, "etcd/no-such: there is no such file."],

@@ -4,7 +4,7 @@ import { Socket } from "node:net";
 import { devNull } from "node:os";
 import { basename, resolve, sep } from "node:path";
 import { OPENED_PATH, displayText, ok, joinAddresses } from "../../src/core/base/index.ts";
-import { encodingOf, isArchive } from "../../src/core/inputs/index.ts";
+import { PieceDecoder, encodingRefusal, isArchive } from "../../src/core/inputs/index.ts";
 import { PAST_PARAMETER } from "../../src/core/stream/relay/index.ts";
 import {
   type FollowTarget,
@@ -96,10 +96,21 @@ async function showInput(flags: ShowFlags, folder: string, io: Io): Promise<Exit
     const blocks = storedBlocks(input, (at) => {
       arrival = at;
     });
-    for await (const part of textOf(blocks)) lines.add(part);
+    const decoder = new PieceDecoder();
+    let isFirst = true;
+    for (const block of blocks) {
+      const refusal = isFirst ? encodingRefusal(block) : undefined;
+      if (refusal !== undefined) return exitWith(io, `stdin can't be read. ${refusal}`);
+      isFirst = false;
+      lines.add(decoder.add(block));
+    }
     arrival = undefined;
 
-    return await showLines(flags, folder, io, lines, { file: input.file, rest: input.rest });
+    return await showLines(flags, folder, io, lines, {
+      file: input.file,
+      rest: input.rest,
+      decoder,
+    });
   } catch (error) {
     return exitWith(io, `What comes on stdin can't be stored: ${reasonOf(error)}`);
   } finally {
@@ -114,7 +125,7 @@ async function showLines(
   folder: string,
   io: Io,
   lines = new AnyLines(Date.now),
-  input?: Pick<PipedInput, "file" | "rest">,
+  input?: Pick<PipedInput, "file" | "rest"> & { readonly decoder: PieceDecoder },
 ): Promise<ExitCode> {
   const { listen } = flags;
   lines.printed.onSkip = (sentence) => io.err(sentence);
@@ -130,16 +141,16 @@ async function showLines(
     }
   }
 
-  const readOn = async (rest: AsyncIterable<Buffer>): Promise<void> => {
-    for await (const part of textOf(rest)) {
+  const readOn = async (rest: AsyncIterable<Buffer>, decoder: PieceDecoder): Promise<void> => {
+    for await (const block of rest) {
       if (io.stop.aborted) return;
-      lines.add(part);
+      lines.add(decoder.add(block));
     }
     io.err(lines.summary());
   };
 
   const code = await servePage(flags, folder, io, "user", async (guard, listenOn) => {
-    const ended = input && { ended: readOn(input.rest) };
+    const ended = input && { ended: readOn(input.rest, input.decoder) };
     const opened = await openLiveExporter({ lines, guard, listenOn, ...ended });
     if (!opened.ok) return opened;
     const title = input === undefined ? "what programs write" : "what comes on stdin";
@@ -149,14 +160,6 @@ async function showLines(
 
   close();
   return code;
-}
-
-async function* textOf(blocks: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncGenerator<string> {
-  let decoder: TextDecoder | undefined;
-  for await (const bytes of blocks) {
-    decoder ??= new TextDecoder(encodingOf(bytes));
-    yield decoder.decode(bytes, { stream: true });
-  }
 }
 
 // Serves files together with the page, which fetches and reads them itself.

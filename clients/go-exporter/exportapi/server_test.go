@@ -263,6 +263,9 @@ func TestATokenFileMayHaveAByteOrderMark(t *testing.T) {
 		expect(t, err, nil)
 		expect(t, read, token)
 	}
+	expect(t, ioutil.WriteFile(file, []byte(wide), 0600), nil)
+	_, err := readToken(Options{TokenFile: file})
+	expect(t, err != nil && strings.Contains(err.Error(), "without a byte order mark"), true)
 }
 
 func TestAProxiedPageNamesNoPeerAndIsCached(t *testing.T) {

@@ -27,6 +27,9 @@ func readToken(options Options) (string, error) {
 			return "", fmt.Errorf("can't read the token: %w", err)
 		}
 		token = strings.TrimSpace(decodeText(data))
+		if strings.ContainsRune(token, 0) {
+			return "", errors.New("the token's file is in UTF-32, or in UTF-16 without a byte order mark; save it as UTF-8")
+		}
 	} else if token == "" {
 		return "", nil
 	}

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { decodeText } from "../../../src/core/inputs/index.ts";
 import { readHandIns } from "./hand-ins.ts";
 
 const RUN =
@@ -10,7 +11,9 @@ const NONE = "No link was handed in.";
 
 /** Each student's name, with what is wrong unless the run was read. */
 function read(text: string | Buffer): readonly string[] {
-  return readHandIns(Buffer.from(text)).handIns.map(({ name, link }) => {
+  const decoded = decodeText(Buffer.from(text));
+  if (!decoded.ok) throw new Error(decoded.error);
+  return readHandIns(decoded.value).handIns.map(({ name, link }) => {
     if (typeof link === "string") return `${name}: ${link}`;
     return link.exercise === "lost-write" && link.runText === RUN
       ? name
@@ -73,7 +76,7 @@ test("a student without a run is listed with the cause", () => {
     expect.stringMatching(/^Fay: .* playground/),
   ]);
 
-  expect(readHandIns(Buffer.from(lines.join("\n"))).skipped).toEqual([1, 9]);
+  expect(readHandIns(lines.join("\n")).skipped).toEqual([1, 9]);
 });
 
 const TABLE = `Name,Link\r\nAbe,\r\n"Müller, Zoë","${URL}"\r\n`;
@@ -105,7 +108,7 @@ test("an empty name is not replaced by another column", () => {
 test("a row above the first link is skipped if it doesn't reach the link's column", () => {
   const table = `Spring,2027\nAnn,Lee,${URL}`;
   expect(read(table)).toEqual(["Ann Lee"]);
-  expect(readHandIns(Buffer.from(table)).skipped).toEqual([1]);
+  expect(readHandIns(table).skipped).toEqual([1]);
 });
 
 test("a table is read if its first link is in a cell that goes on in the next line", () => {

@@ -1,7 +1,6 @@
 /** Reads who handed in what from a list, a table or mail. */
-import { isUtf8 } from "node:buffer";
 import { cellsIn } from "../../../src/core/base/index.ts";
-import { decodeText, encodingOf } from "../../../src/core/inputs/index.ts";
+import { decodeText } from "../../../src/core/inputs/index.ts";
 import { type ExerciseLink, LINK, type LinkedLine, linkedLines } from "./links-in-text.ts";
 import { findSetOffLines, readsLikeHeading } from "./list-headings.ts";
 
@@ -20,16 +19,9 @@ interface HandIns {
   readonly skipped: readonly number[];
 }
 
-export function readHandIns(bytes: Uint8Array): HandIns {
-  const text = decode(bytes);
+export function readHandIns(text: string): HandIns {
   const isMail = /^(?:> ?)*From: .*@/m.test(text);
   return isMail ? readMail(text) : readList(linkedLines(text));
-}
-
-/** Decodes a file as Unicode, or else as Windows-1252, in which Excel saves CSV. */
-function decode(bytes: Uint8Array): string {
-  const isUnicode = encodingOf(bytes.subarray(0, 256)) !== "utf-8" || isUtf8(bytes);
-  return isUnicode ? decodeText(bytes) : new TextDecoder("windows-1252").decode(bytes);
 }
 
 /**
@@ -113,6 +105,11 @@ function readSender(header: string): string {
       : unquoted(String(word).replaceAll("_", " ")),
   );
   return decoded.replaceAll('"', "").trim() || address;
+}
+
+function decode(bytes: Uint8Array): string {
+  const text = decodeText(bytes);
+  return text.ok ? text.value : "";
 }
 
 function unquoted(text: string): string {

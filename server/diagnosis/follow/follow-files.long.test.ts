@@ -231,7 +231,6 @@ describe("following", () => {
   it.each([
     ["UTF-8 with a mark", (text: string) => Buffer.from(`\u{feff}${text}`)],
     ["UTF-16 with a mark", (text: string) => Buffer.from(`\u{feff}${text}`, "utf16le")],
-    ["UTF-16 without one", (text: string) => Buffer.from(text, "utf16le").swap16()],
   ])("decodes %s, and joins what is cut within a character", async (_name, encode) => {
     const path = join(await folderOf({}), "x.log");
     const bytes = encode("first line\r\nsecond 😀\r\n");
@@ -241,6 +240,14 @@ describe("following", () => {
     expect(sink.logs[path]).toBe("first line\n");
     fs.appendFileSync(path, bytes.subarray(cut));
     await sink.holds({ [path]: "first line\nsecond 😀\n" });
+  });
+
+  it("names an encoding that it can't read", async () => {
+    const folder = await folderOf({ "x.log": LINE });
+    const path = join(folder, "y.log");
+    fs.writeFileSync(path, Buffer.from(LINE, "utf16le"));
+    const { notes } = await follow(folder);
+    expect(notes).toEqual([`Can't read ${path}: it is in UTF-16 without a byte order mark.`]);
   });
 
   it("reads large files in blocks, compressed ones too", async () => {

@@ -18,7 +18,13 @@ export {
   openPlainRecording,
 } from "./recording-parts.ts";
 export { binaryRefusal } from "./refusals.ts";
-export { decoded, textsIn, bundleWeightOf } from "./texts-in.ts";
+export { textsIn, bundleWeightOf } from "./texts-in.ts";
 export { NO_TIMES, STEP_MS } from "./to-recording.ts";
-export { decodeText, encodingOf } from "./unpack/encoding.ts";
+export {
+  PieceDecoder,
+  decodeText,
+  decoded,
+  encodingRefusal,
+  unreadableEncodingOf,
+} from "./unpack/encoding.ts";
 export { isArchive } from "./unpack/unpack.ts";

@@ -70,7 +70,6 @@ describe("a recording opens", () => {
     ["gzipped", sampleFile("headed.ndjson.gz")],
     ["saved by PowerShell", sampleFile("powershell.ndjson")],
     ["with a mark", `\u{feff}${CLEAN}`],
-    ["in UTF-16 without a mark", Buffer.from(CLEAN, "utf16le")],
     ["in the other UTF-16", Buffer.from(`\u{feff}${CLEAN}`, "utf16le").swap16()],
     [
       "gzipped in two pieces",

@@ -14,7 +14,8 @@ import {
 } from "./input-types.ts";
 import { InputNotes } from "./notes.ts";
 import { limited, recordingOf, wholeLines } from "./recording-parts.ts";
-import { type FoundText, type TextKind, decoded, textsIn, bundleWeightOf } from "./texts-in.ts";
+import { type FoundText, type TextKind, textsIn, bundleWeightOf } from "./texts-in.ts";
+import { decoded } from "./unpack/encoding.ts";
 import { CONVERTERS } from "./to-recording.ts";
 
 /** How many texts of an archive are searched for a log or a recording. */

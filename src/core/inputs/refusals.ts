@@ -1,5 +1,6 @@
 /** Recognises files that can't be opened, and tells the user what they are and what to do. */
 // oxlint-disable no-control-regex -- binary files begin with them
+import { encodingOf, encodingRefusal } from "./unpack/encoding.ts";
 
 export interface FileRefusal {
   readonly sentence: string;
@@ -61,19 +62,31 @@ const WEB_PAGE =
   "This is a web page (HTML), perhaps a login page in place of the file. " +
   "Sign in there, and download the file again.";
 const UNKNOWN = "This is not a text file. Open a recording, or the logs of a cluster's members.";
-/** Control characters that suggest a binary file. Logs may have colours, tabs and form feeds. */
-const CONTROLS = /[\0-\x06\x0e-\x1a]/g;
-const CONTROLS_SHARE = 0.02;
+/** Runs of control characters suggest a binary file. Logs may have colours, tabs and form feeds. */
+const CONTROLS = /[\0-\x06\x0e-\x1a]+/;
+/** A text may have one stray run for so many other characters. */
+const TEXT_PER_RUN = 50;
+export const JUDGED_BYTES = 512;
 
-/** Refuses an empty or binary file by its first bytes. Returns undefined if it may be text. */
+/** Refuses a binary file, or an unreadable encoding, by its first bytes. Undefined if it may be text. */
 export function binaryRefusal(head: Uint8Array): FileRefusal | undefined {
-  if (head.length === 0) return { sentence: EMPTY };
-  // `Reflect.apply` is much faster here than spreading the bytes into the call.
-  const text = String(Reflect.apply(String.fromCharCode, undefined, head.subarray(0, 512)));
+  const sentence = encodingRefusal(head);
+  if (sentence !== undefined) return { sentence, hidesLog: true };
+  if (encodingOf(head) !== "utf-8") return undefined;
+
+  const text = latin1Of(head);
   const known = BINARY.find(({ begins }) => begins.test(text));
   if (known !== undefined) return known;
-  const controls = text.match(CONTROLS)?.length ?? 0;
-  return controls > text.length * CONTROLS_SHARE ? { sentence: UNKNOWN } : undefined;
+
+  // Leading zeros say nothing: copytruncate leaves them in logs.
+  const parts = text.replace(/^\0+/, "").split(CONTROLS);
+  const isBinary = (parts.length - 1) * TEXT_PER_RUN > parts.join("").length;
+  return isBinary ? { sentence: UNKNOWN } : undefined;
+}
+
+function latin1Of(head: Uint8Array): string {
+  // `Reflect.apply` is much faster here than spreading the bytes into the call.
+  return String(Reflect.apply(String.fromCharCode, undefined, head.subarray(0, JUDGED_BYTES)));
 }
 
 /** Refuses a zip archive that is an office document, which the name of its first file shows. */

@@ -5,7 +5,7 @@ import { LINE, type RecordingHeader, readRecordingLine } from "../stream/recordi
 import { InputError, type NamedBytes, type TextFormats } from "./input-types.ts";
 import { JsonCutter } from "./json-cutter.ts";
 import { BEGINNING } from "./recording-parts.ts";
-import { type FileRefusal, binaryRefusal, textRefusal } from "./refusals.ts";
+import { type FileRefusal, JUDGED_BYTES, binaryRefusal, textRefusal } from "./refusals.ts";
 import { ByteReader } from "./unpack/byte-reader.ts";
 import { toUtf8 } from "./unpack/encoding.ts";
 import { type OnSkip, type UnpackedFile, unpack } from "./unpack/unpack.ts";
@@ -43,6 +43,7 @@ export async function* textsIn(
 
 async function readBeginning(found: UnpackedFile, formats: TextFormats): Promise<FoundText> {
   const { name, isExtracted, isInArchive } = found;
+  const raw = await found.content.peek(JUDGED_BYTES);
   const { bytes, start } = await toUtf8(found.content);
   const content = new ByteReader(bytes);
   const head = (await content.peek(BEGINNING.bytes)).subarray(0, BEGINNING.bytes);
@@ -51,7 +52,9 @@ async function readBeginning(found: UnpackedFile, formats: TextFormats): Promise
   if (head.length === 0) await content.read();
   // Decode as a stream, because the head may end in the middle of a character.
   const beginning = new TextDecoder().decode(head, { stream: true });
-  const refusal = start === undefined ? undefined : binaryRefusal(head);
+  // Leading zeros may be part of a signature, or may hide all that tells a binary file.
+  const isBehindZeros = raw[0] === 0;
+  const refusal = binaryRefusal(raw) ?? (isBehindZeros ? binaryRefusal(head) : undefined);
   const kind: TextKind = refusal ? { type: "refused", ...refusal } : textKindOf(beginning, formats);
   if (kind.type === "refused") {
     throw new InputError(name, kind.sentence, kind.hidesLog === true ? "unreadable" : "no-log");
@@ -72,15 +75,6 @@ async function readBeginning(found: UnpackedFile, formats: TextFormats): Promise
  */
 export function bundleWeightOf(name: string): number {
   return name.endsWith(".yaml") ? 5 : 1;
-}
-
-/** Decodes UTF-8 bytes as they arrive, into strings of any length. */
-export async function* decoded(
-  bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-): AsyncGenerator<string> {
-  const decoder = new TextDecoder();
-  for await (const piece of bytes) yield decoder.decode(piece, { stream: true });
-  yield decoder.decode();
 }
 
 // The rest of this file recognises a text's format by its beginning.

@@ -36,6 +36,12 @@ describe("user and password", () => {
     expect(read.ok && read.value.user?.password).toMatch(/^pässwörd\d$/);
   });
 
+  it("name an encoding that can't be read", async () => {
+    const folder = await folderOf({ wide: Buffer.from("me:secret", "utf16le").toString() });
+    const read = await readCredentials({ passwordFile: join(folder, "wide") }, {}, "etcd");
+    expect(read.ok || read.error).toContain("It is in UTF-16 without a byte order mark.");
+  });
+
   it("are not needed", async () => {
     expect(await readCredentials({}, {}, "etcd")).toEqual({ ok: true, value: { tls: {} } });
   });

@@ -139,12 +139,13 @@ function reasonWhy(attempt: () => unknown): string | undefined {
 }
 
 /**
- * Reads a small text file, in whatever encoding the user's editor saved it. Fails with a sentence
+ * Reads a small text file, as the user's editor saved it. Fails with a sentence
  * that says why it can't be read.
  */
 async function readTextFile(file: string): Promise<Result<string, string>> {
   try {
-    return ok(decodeText(await readFile(file)));
+    const text = decodeText(await readFile(file));
+    return text.ok ? text : fail(`${file} can't be read. ${text.error}`);
   } catch (error) {
     const code = (error as { readonly code?: unknown }).code;
     const why = code === "ENOENT" ? "there is no such file" : `it can't be read (${String(code)})`;

@@ -39,7 +39,7 @@ export class FileError extends Error {
 
   /** `cause` is the operating system's error text. */
   constructor(cause: string) {
-    super(cause.toLowerCase());
+    super(cause.charAt(0).toLowerCase() + cause.slice(1));
     this.isMissing = /^no such file/i.test(cause);
   }
 }

@@ -1,7 +1,7 @@
 /** Reads a file's content at any offset, decompressed if the file is gzip. */
 import { pipeline } from "node:stream";
 import { constants, createGunzip } from "node:zlib";
-import { binaryRefusal, encodingOf, isArchive } from "../../../../src/core/inputs/index.ts";
+import { binaryRefusal, isArchive } from "../../../../src/core/inputs/index.ts";
 import { type FileAccess, FileError } from "./file-access.ts";
 
 /** Reads `length` bytes at `offset`. Returns fewer only at the end of the file. */
@@ -33,10 +33,7 @@ export async function contentOf(files: FileAccess, path: string): Promise<FileCo
 }
 
 export function isBinary(head: Buffer): boolean {
-  if (isArchive(head)) return true;
-  const isHole = head[0] === 0 && head[1] === 0;
-  const text = isHole ? head.filter((byte) => byte !== 0) : head;
-  return text.length > 0 && encodingOf(text) === "utf-8" && binaryRefusal(text) !== undefined;
+  return isArchive(head) || binaryRefusal(head) !== undefined;
 }
 
 /**

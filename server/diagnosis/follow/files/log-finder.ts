@@ -1,6 +1,6 @@
 /** Finds the logs under the given paths, repeatedly, and reports what it skips. */
 import { displayText } from "../../../../src/core/base/index.ts";
-import { decodeText } from "../../../../src/core/inputs/index.ts";
+import { PieceDecoder, encodingRefusal } from "../../../../src/core/inputs/index.ts";
 import { looksLikeLog } from "../../../../src/diagnosis/core/logs/index.ts";
 import { type FileAccess, FileError, orFileError } from "./file-access.ts";
 import { contentOf, isBinary } from "./file-content.ts";
@@ -159,5 +159,7 @@ export class LogFinder {
  * Whether a file is a log, by its first bytes or, since it may begin with a banner, by its name.
  */
 function isLog(name: string, head: Buffer): boolean {
-  return !isBinary(head) && (hasLogEnding(name) || looksLikeLog(decodeText(head)));
+  // Such a log is listed, so that reading it names the cause.
+  if (encodingRefusal(head) !== undefined) return hasLogEnding(name);
+  return !isBinary(head) && (hasLogEnding(name) || looksLikeLog(new PieceDecoder().add(head)));
 }

@@ -1,4 +1,5 @@
 /** Reads one log from its current file and its rotated files: each line once, and in order. */
+import { unreadableEncodingOf } from "../../../../src/core/inputs/index.ts";
 import type { FollowedLog } from "../follower.ts";
 import {
   type FileAccess,
@@ -184,6 +185,8 @@ export class RotatingLog {
     const { files, stop, segments } = this.#around;
     const { head, read } = await contentOf(files, file.path);
     if (head.length === 0) return true;
+    const encoding = unreadableEncodingOf(head);
+    if (encoding !== undefined) throw new FileError(`It is in ${encoding}`);
     if (isBinary(head)) throw new FileError("Not a text file");
 
     const found = (segment: LogSegment): true => {

@@ -1,61 +1,104 @@
-/** Turns a text's bytes into UTF-8 without a byte-order mark, whatever encoding it has. */
+/** Turns bytes into text. A byte order mark chooses UTF-16; any other text is UTF-8. */
+import { type Result, fail, joinBytes, ok } from "../../base/index.ts";
 import type { ByteReader } from "./byte-reader.ts";
 
-type TextEncodingName = "utf-8" | "utf-16le" | "utf-16be";
+const MARK_BYTES = 2;
+const UTF8_MARK_BYTES = 3;
 
-const MARK_BYTES = 3;
+export function encodingOf([a, b]: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
+  if (a === 0xff && b === 0xfe) return "utf-16le";
+  return a === 0xfe && b === 0xff ? "utf-16be" : "utf-8";
+}
 
-interface Utf8Text {
-  readonly bytes: AsyncIterable<Uint8Array>;
-  /** The text's byte offset, after a byte-order mark or zeros; undefined if it was recoded. */
-  readonly start: number | undefined;
+const UNREADABLE = [
+  { begins: /^(?:\xff\xfe\0\0|\0\0\xfe\xff)/, name: "UTF-32" },
+  { begins: /^\0?(?:[\t\n\r -~]\0){6}/, name: "UTF-16 without a byte order mark" },
+] as const;
+
+/** Names the encoding of a text that can't be read. Returns undefined for any other bytes. */
+export function unreadableEncodingOf(head: Uint8Array): string | undefined {
+  const text = String.fromCharCode(...head.subarray(0, 16));
+  return UNREADABLE.find(({ begins }) => begins.test(text))?.name;
+}
+
+export function encodingRefusal(head: Uint8Array): string | undefined {
+  const name = unreadableEncodingOf(head);
+  return name && `It is in ${name}. Save it as UTF-8.`;
 }
 
 /**
- * Detects a text's encoding by its byte-order mark. Without one, UTF-16 is recognised by the zero
- * in every second byte of Latin text.
+ * Decodes a whole file, or fails with a sentence that calls it "it". Without a mark, what isn't
+ * UTF-8 is Windows-1252, in which Excel saves CSV.
  */
-export function encodingOf(head: Uint8Array): TextEncodingName {
-  const [a, b] = head;
-  if (a === 0xff && b === 0xfe) return "utf-16le";
-  if (a === 0xfe && b === 0xff) return "utf-16be";
-  if (!head.subarray(0, 256).includes(0)) return "utf-8";
+export function decodeText(bytes: Uint8Array): Result<string, string> {
+  const refusal = encodingRefusal(bytes);
+  if (refusal !== undefined) return fail(refusal);
 
-  const pairs = Math.floor(Math.min(head.length, 256) / 2);
-  const zeros = [...head.subarray(0, 2 * pairs).entries()].filter(([, byte]) => byte === 0);
-  const even = zeros.filter(([at]) => at % 2 === 0).length;
-  const odd = zeros.length - even;
-  if (pairs > 1 && even === 0 && odd > pairs / 2) return "utf-16le";
+  const encoding = encodingOf(bytes);
+  const text = new TextDecoder(encoding).decode(bytes);
+  if (encoding !== "utf-8" || hasUtf8Mark(bytes) || !text.includes("\ufffd")) return ok(text);
 
-  return pairs > 1 && odd === 0 && even > pairs / 2 ? "utf-16be" : "utf-8";
+  // UTF-8 with a stray byte still has its other accents.
+  if (/[^\0-\x7f\ufffd]/.test(text)) return ok(text);
+  // Without `stream`, Node 20 and 22 decode Latin-1 instead, which has no Š, œ or ’.
+  return ok(new TextDecoder("windows-1252").decode(bytes, { stream: true }));
 }
 
-/** Decodes a whole text in its detected encoding, and drops the byte-order mark. */
-export function decodeText(bytes: Uint8Array): string {
-  return new TextDecoder(encodingOf(bytes.subarray(0, 256))).decode(bytes);
+/** Decodes a text that arrives in pieces. A stray byte becomes U+FFFD. */
+export class PieceDecoder {
+  #decoder: TextDecoder | undefined;
+  /** The first byte, while it may be half of a mark. */
+  #start: Uint8Array = new Uint8Array();
+
+  add(piece: Uint8Array): string {
+    if (this.#decoder !== undefined) return this.#decoder.decode(piece, { stream: true });
+
+    const start = joinBytes([this.#start, piece]);
+    if (start.length < MARK_BYTES && (start[0] ?? 0xff) >= 0xfe) {
+      this.#start = start;
+      return "";
+    }
+
+    this.#decoder = new TextDecoder(encodingOf(start));
+    return this.add(start);
+  }
+
+  end(): string {
+    return this.#decoder?.decode() ?? "";
+  }
 }
 
+/** Decodes bytes as they arrive, into strings of any length. */
+export async function* decoded(
+  bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): AsyncGenerator<string> {
+  const decoder = new PieceDecoder();
+  for await (const piece of bytes) yield decoder.add(piece);
+  yield decoder.end();
+}
+
+interface Utf8Text {
+  readonly bytes: AsyncIterable<Uint8Array>;
+  /** The text's byte offset, after zeros and a byte order mark; undefined if it was recoded. */
+  readonly start: number | undefined;
+}
+
+/** Gives a text as UTF-8 without a mark. A UTF-8 file is not decoded, since logs are searched as bytes. */
 export async function toUtf8(text: ByteReader): Promise<Utf8Text> {
-  const head = await text.peek(256);
-  // Skip leading zeros. logrotate's copytruncate leaves them if the writer did not open the log in
-  // append mode.
-  if (head.length >= 256 && head.subarray(0, 256).every((byte) => byte === 0)) {
-    return { start: await text.skipZeros(), bytes: text.pieces() };
-  }
+  // logrotate's copytruncate leaves leading zeros if the writer did not open the log in append mode.
+  const zeros = await text.skipZeros();
+  const head = await text.peek(UTF8_MARK_BYTES);
+  if (encodingOf(head) !== "utf-8") return { bytes: recoded(text), start: undefined };
 
-  const encoding = encodingOf(head);
-  if (encoding !== "utf-8") return { bytes: recoded(text, encoding), start: undefined };
-
-  const start = head[0] === 0xef && head[1] === 0xbb && head[2] === 0xbf ? MARK_BYTES : 0;
-  await text.take(start);
-  return { bytes: text.pieces(), start };
+  const mark = await text.take(hasUtf8Mark(head) ? UTF8_MARK_BYTES : 0);
+  return { bytes: text.pieces(), start: zeros + mark.length };
 }
 
-async function* recoded(text: ByteReader, encoding: TextEncodingName): AsyncGenerator<Uint8Array> {
-  const decoder = new TextDecoder(encoding);
+function hasUtf8Mark([a, b, c]: Uint8Array): boolean {
+  return a === 0xef && b === 0xbb && c === 0xbf;
+}
+
+async function* recoded(text: ByteReader): AsyncGenerator<Uint8Array> {
   const encoder = new TextEncoder();
-  for await (const piece of text.pieces()) {
-    yield encoder.encode(decoder.decode(piece, { stream: true }));
-  }
-  yield encoder.encode(decoder.decode());
+  for await (const part of decoded(text.pieces())) yield encoder.encode(part);
 }
