@@ -88,7 +88,7 @@ function senderHandlers(
       fields.add(frame, sender);
     },
     onBinary: ({ length }) => check.addBinaryFrame(now(), length, sender),
-    onTooLong: (bytes) => check.addTooLongFrame(now(), bytes, sender),
+    onTooLong: (limit) => check.addTooLongFrame(now(), limit, sender),
     onClose({ problem }) {
       if (!isLost) check.onSenderLost(now(), sender, problem.found);
       isLost = true;

@@ -164,7 +164,7 @@ function checkLive(
         fields.add(frame);
       },
       onBinary: ({ length }) => check.addBinaryFrame(now(), length),
-      onTooLong: (bytes) => check.addTooLongFrame(now(), bytes),
+      onTooLong: (limit) => check.addTooLongFrame(now(), limit),
       onClose: ({ code, problem }) => {
         if (!opened) {
           cancelTimer();

@@ -29,8 +29,8 @@ export function attemptsWith(
           onBinary(bytes) {
             if (socket.onFrame()) handlers.onBinary(bytes);
           },
-          onTooLong(bytes) {
-            if (socket.onFrame()) handlers.onTooLong(bytes);
+          onTooLong(limit) {
+            if (socket.onFrame()) handlers.onTooLong(limit);
           },
           onClose: (end) => socket.onClose(end),
         }),

@@ -198,9 +198,9 @@ export class ClusterClient {
         tap?.onBinary(bytes);
         if (isWatched()) this.#begin(now()).onBinary(bytes);
       },
-      onTooLong: (bytes) => {
-        tap?.onTooLong(bytes);
-        if (isWatched()) this.#begin(now()).onTooLong(bytes);
+      onTooLong: (limit) => {
+        tap?.onTooLong(limit);
+        if (isWatched()) this.#begin(now()).onTooLong(limit);
       },
       onClose: (end) => {
         tap?.onClose(end);

@@ -32,3 +32,29 @@ it("stays connected when it reads many pings at once, as after it was suspended"
 
   expect(first).toBe("all answered");
 });
+
+it("names a frame that is too long, after the frames before it", async () => {
+  const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
+  onTestFinished(() => server.close());
+  await once(server, "listening");
+  server.on("connection", (viewer) => {
+    for (const length of [1_000, 1_001, 1]) viewer.send("x".repeat(length));
+  });
+
+  const url = `ws://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const calls: string[] = [];
+  const end = await new Promise((onClose) => {
+    const handlers = {
+      onOpen() {},
+      onText: ({ length }: string) => calls.push(`text of ${length}`),
+      onBinary() {},
+      onTooLong: (limit: number) => calls.push(`over ${limit}`),
+      onClose,
+    };
+    onTestFinished(connectToExporter(url, handlers, { frameBytesLimit: 1_000 }));
+  });
+
+  expect(calls).toEqual(["text of 1000", "over 1000"]);
+  const found = `${url} sent a frame of more than 1000 bytes.`;
+  expect(end).toMatchObject({ code: 1009, problem: { found } });
+});

@@ -6,7 +6,7 @@ import { isUtf8 } from "node:buffer";
 import { WebSocket } from "ws";
 import { assert } from "../../src/core/base/index.ts";
 import { binaryFrameText } from "../../src/core/stream/protocol/index.ts";
-import { NORMAL_CLOSURE } from "./close-codes.ts";
+import { NORMAL_CLOSURE, TOO_BIG } from "./close-codes.ts";
 import {
   type ConnectionProblem,
   baseUrlOf,
@@ -15,7 +15,6 @@ import {
   handshakeRefusal,
 } from "./connection-problem.ts";
 import { withExporterToken } from "./exporter-token.ts";
-import { type FrameLimit, limitMessages } from "./frame-limit.ts";
 import { LINES_HEADER, LINES_VERSION } from "./raw-lines.ts";
 
 export interface ExporterHandlers {
@@ -24,8 +23,8 @@ export interface ExporterHandlers {
   onText(text: string): void;
   /** A frame of either type that holds no UTF-8 text. */
   onBinary(bytes: Buffer): void;
-  /** A frame was too long, and is lost. */
-  onTooLong(bytes: number): void;
+  /** A frame had more than `limit` bytes. It is lost, and `onClose` follows. */
+  onTooLong(limit: number): void;
   /** Called once, after everything else. */
   onClose(end: ConnectionEnd): void;
 }
@@ -74,7 +73,7 @@ interface ExporterConnectionOptions {
   readonly origin?: string;
   /** Requests the original lines from an exporter that plays a recording. */
   readonly rawLines?: boolean;
-  /** Frames with more bytes than this are skipped. */
+  /** A frame with more bytes than this ends the connection. */
   readonly frameBytesLimit?: number;
 }
 
@@ -97,6 +96,7 @@ export function connectToExporter(
   options: ExporterConnectionOptions = {},
 ): () => void {
   const where = baseUrlOf(url);
+  const { frameBytesLimit = FRAME_BYTES_LIMIT } = options;
   const wanted = {
     // The Go exporter refuses connections without an origin.
     origin: options.origin ?? pageOriginOf(url),
@@ -105,11 +105,11 @@ export function connectToExporter(
     // One frame of invalid UTF-8 must not end the connection.
     skipUTF8Validation: true,
     perMessageDeflate: false,
+    maxPayload: frameBytesLimit,
     maxPendingAutoPongs: PENDING_PONGS_LIMIT,
   };
 
   const socket = new WebSocket(withExporterToken(url), wanted);
-  let frames: FrameLimit | undefined;
   let lines = false;
   let failure: Error | undefined;
   let done = false;
@@ -123,7 +123,6 @@ export function connectToExporter(
   socket.on("upgrade", ({ headers, socket: wire }) => {
     lines = options.rawLines === true && headers[LINES_HEADER] === LINES_VERSION;
     wire.setKeepAlive(true, KEEP_ALIVE_MS);
-    frames = limitMessages(wire, options.frameBytesLimit ?? FRAME_BYTES_LIMIT);
   });
 
   socket.on("unexpected-response", (_request, response) => {
@@ -136,19 +135,25 @@ export function connectToExporter(
 
   socket.on("error", (error) => {
     failure ??= error;
+    if (done || !("code" in error && error.code === "WS_ERR_UNSUPPORTED_MESSAGE_LENGTH")) return;
+
+    // Don't wait for the closing handshake, which would come behind the rest of the frame.
+    socket.terminate();
+    handlers.onTooLong(frameBytesLimit);
+    const why = `a frame of more than ${frameBytesLimit} bytes`;
+    const problem = { found: `${where} sent ${why}.`, advice: "Have it send smaller frames." };
+    end({ code: TOO_BIG, isGoodbye: false, problem, why });
   });
+
   socket.on("open", () => {
     if (!done) handlers.onOpen(lines);
   });
 
   socket.on("message", (data, isBinary) => {
     assert(Buffer.isBuffer(data), "a message arrives in one buffer");
-    const cutLength = frames?.nextCutLength();
     if (done) return;
 
-    if (cutLength !== undefined) {
-      handlers.onTooLong(cutLength);
-    } else if (!isBinary && isUtf8(data)) {
+    if (!isBinary && isUtf8(data)) {
       handlers.onText(data.toString("utf8"));
     } else {
       // A text frame with invalid bytes stays a fault, because a browser hangs up on it.

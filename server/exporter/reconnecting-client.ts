@@ -65,7 +65,7 @@ export class ReconnectingClient {
         handlers.onText(text);
       },
       onBinary: (bytes) => handlers.onBinary(bytes),
-      onTooLong: (bytes) => handlers.onTooLong(bytes),
+      onTooLong: (limit) => handlers.onTooLong(limit),
       onClose: (end) => handlers.onClose(end, this.#retryLater()),
     });
   }

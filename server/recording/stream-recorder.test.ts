@@ -55,9 +55,10 @@ it("hangs up on a bridge whose first word can't be written", async () => {
 });
 
 it.each([
-  ["stays short if each connection lasts", 5_000, [500, 500, 500]],
-  ["grows if none does", 4_999, [500, 1_000, 2_000]],
-])("after a close with code 1000, the wait %s", (_, lastsMs, expected) => {
+  ["stays short if each connection lasts", 1000, 5_000, [500, 500, 500]],
+  ["grows if none does", 1000, 4_999, [500, 1_000, 2_000]],
+  ["grows if each brings a frame that is too long", 1009, 100, [500, 1_000, 2_000]],
+])("after a close, the wait %s", (_, code, lastsMs, expected) => {
   const clock = createManualClock();
   const connectedAt: number[] = [];
 
@@ -77,7 +78,7 @@ it.each([
     recorder.onText(STATE);
     clock.advance(lastsMs);
     const closedAt = clock.now();
-    recorder.onClose({ ...brokenEnd("idle"), code: 1000 });
+    recorder.onClose({ ...brokenEnd("idle"), code });
     clock.advance(10_000);
     return (connectedAt.at(-1) ?? 0) - closedAt;
   });

@@ -21,7 +21,7 @@ import {
   redactRecording,
 } from "../../src/core/stream/recording/index.ts";
 import { FIRST_MESSAGE_TIMEOUT_MS } from "../../src/core/stream/relay/index.ts";
-import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
+import { NORMAL_CLOSURE, TOO_BIG } from "../exporter/close-codes.ts";
 import type { ConnectionEnd, RecorderHandlers } from "../exporter/exporter-client.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import { recordingName } from "./log-files.ts";
@@ -57,7 +57,7 @@ const MAX_RETRY_MS = 10_000;
 
 export class StreamRecorder implements RecorderHandlers {
   readonly done: Promise<RecordingResult>;
-  /** Whether any frame was skipped because it was too long. */
+  /** Whether any frame was lost because it was too long. */
   lacksFrames = false;
   /** Whether the connection was lost before the exporter had ended its stream. */
   isBrokenOff = false;
@@ -158,20 +158,16 @@ export class StreamRecorder implements RecorderHandlers {
     if (!this.#copiesLines) this.#writeEntry(LINE.binary, bytes.toString("base64"));
   }
 
-  onTooLong(bytes: number): void {
+  onTooLong(limit: number): void {
     this.lacksFrames = true;
-    const sentence = `A frame of ${bytes} bytes is too long to be recorded.`;
-    if (this.#copiesLines) {
-      this.#end("failed", `${sentence} The recording ends there.`);
-    } else {
-      this.#options.say(`${sentence} It is left out.`);
-    }
+    this.#options.say(`A frame of more than ${limit} bytes is too long to be recorded.`);
   }
 
   onClose({ code, isGoodbye, problem }: ConnectionEnd): void {
-    // After a quick normal closure the exporter may have nothing more to send: keep backing off.
+    // After a quick normal closure the exporter may have nothing more to send, and a frame that
+    // was too long may come again: keep backing off.
     const hasLasted = this.#options.clock.now() - this.#openedAt >= FIRST_MESSAGE_TIMEOUT_MS;
-    if (this.#hasSpoken && (hasLasted || code !== NORMAL_CLOSURE)) {
+    if (this.#hasSpoken && (hasLasted || ![NORMAL_CLOSURE, TOO_BIG].includes(code))) {
       this.#retryDelayMs = MIN_RETRY_MS;
     }
 

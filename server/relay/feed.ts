@@ -109,11 +109,6 @@ export class RelayFeed {
     this.ring.put(wire === received ? bytes : Buffer.from(wire), wire.length, events, at);
   }
 
-  /** The exporter's next frame was too long: viewers get the state in its place, if it is known. */
-  leaveOutFrame(at: number): void {
-    if (this.isKnown) this.ring.leaveOut(at);
-  }
-
   /** The current state as the text of a `state` message. */
   state(now: number): string {
     if (this.#state !== undefined && now <= this.#state.goodUntil) return this.#state.text;
@@ -158,9 +153,7 @@ export class RelayFeed {
 
 // Stores the newest frames of a stream by number, with limits for bytes and frames.
 
-export interface RingFrame {
-  /** The exporter's frame was too long to store. It has a number, and no bytes. */
-  readonly isLeftOut: boolean;
+interface RingFrame {
   readonly bytes: Buffer;
   /** Length of the text, in UTF-16 units. */
   readonly length: number;
@@ -183,8 +176,6 @@ export interface RingLimits {
   readonly frames: number;
 }
 
-const NO_BYTES = Buffer.alloc(0);
-
 function createFrameRing(limits: RingLimits) {
   /** Frame `seq` is in slot `seq % frames`. */
   const slots: (RingFrame | undefined)[] = [];
@@ -205,12 +196,11 @@ function createFrameRing(limits: RingLimits) {
   };
 
   const isTooLong = (): boolean => tail < head && sums.bytes - before(tail).bytes > limits.bytes;
-  const add = (frame: Omit<RingFrame, "totals">): void => {
-    const { bytes, events } = frame;
+  const put = (bytes: Buffer, length: number, events: number, at: number): void => {
     sums = { bytes: sums.bytes + bytes.length, events: sums.events + events };
     if (head - tail + 1 >= limits.frames) dropOldest();
     head += 1;
-    slots[head % limits.frames] = { ...frame, totals: sums };
+    slots[head % limits.frames] = { bytes, length, events, at, totals: sums };
     // The newest frame stays, however long it is.
     while (isTooLong()) dropOldest();
   };
@@ -228,10 +218,7 @@ function createFrameRing(limits: RingLimits) {
     get totals() {
       return sums;
     },
-    put: (bytes: Buffer, length: number, events: number, at: number) =>
-      add({ bytes, length, events, at, isLeftOut: false }),
-    /** Gives a number to a frame that is not stored. It counts as one event. */
-    leaveOut: (at: number) => add({ bytes: NO_BYTES, length: 0, events: 1, at, isLeftOut: true }),
+    put,
     /** The frame with that number, which must be stored. */
     frame,
     holds: (seq: number) => seq >= tail && seq <= head,

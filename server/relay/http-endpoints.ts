@@ -150,7 +150,7 @@ function upstreamMetrics({ hub, upstream, feed }: RelayState): readonly string[]
   const { frames, bytes } = hub.counts;
   const reconnects = Math.max(0, upstream.connections - 1);
   const age = (upstream.lastFrameAge() ?? NaN) / 1_000;
-  const refused = feed.refusedCount + upstream.binaryFrames + upstream.longFrames;
+  const refused = feed.refusedCount + upstream.refusedFrames;
 
   return [
     gauge("upstream_connected", "1 while the exporter is connected.", upstream.isOpen ? 1 : 0),

@@ -57,16 +57,26 @@ describe("a relay", () => {
     expect(exporter.origins).toEqual([`http://127.0.0.1:${exporter.port}`]);
   });
 
-  it("keeps its connection and its viewers when a frame is too long", async () => {
-    const { exporter, relay } = await relayed();
+  it("names a frame that is too long, sends its viewers away, and reconnects", async () => {
+    const exporter = await fakeExporter({ greeting: [STATE] });
+    const lines: string[] = [];
+    const log = createRelayLog("text", (line) => void lines.push(line));
+    const relay = await opened(openRelay({ url: exporter.url, guard, listenOn: place, log }));
+    await exporter.connected();
     const viewer = await watch(relay.address);
     await viewer.received(1);
-    const long = `{"type":"event","data":"${"x".repeat(17_000_000)}"}`;
-    await exporter.send(long, CHANGE);
-    await viewer.received(3);
-    const { relay: said } = JSON.parse(viewer.texts[1] ?? "") as { relay: { dropped: number } };
-    expect([said.dropped, viewer.texts[2]]).toEqual([1, CHANGE]);
-    expect(exporter.origins).toHaveLength(1);
+
+    // The relay hangs up before all of it is written.
+    exporter.send("x".repeat(17_000_000)).catch(() => {});
+    expect(await viewer.closed).toMatchObject({ code: 1013 });
+    expect(lines.join("\n")).toMatch(
+      /exporter lost.*a frame of more than 16777216 bytes.*next-try/,
+    );
+
+    await expect.poll(() => exporter.origins.length, { timeout: 5_000 }).toBe(2);
+    const again = await watch(relay.address);
+    await again.received(1);
+    expect(again.texts[0]).toContain("node-1");
   });
 
   it("tells once of frames that are no text, and not of each", async () => {

@@ -51,7 +51,6 @@ export async function openRelay(options: RelayOptions): Promise<Result<RunningEx
     log,
     onFrame: (bytes, known) => hub.addFrame(bytes, known),
     onPast: (past, now) => feed.past.addPast(past, now),
-    onLeftOut: () => hub.leaveOutFrame(),
     onConnected: () => hub.onExporterConnected(),
     onLost: () => hub.onExporterLost(),
   });

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { readPacket } from "../../src/core/stream/relay/packet.ts";
-import { createPacketReader } from "../../src/core/stream/relay/index.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
 import { RelayFeed } from "./feed.ts";
@@ -215,58 +214,6 @@ describe("batches", () => {
     const exporter = { connected: true, quietMs: 40 };
     const mark = { type: "bookmark", epoch: "r.1", seq: 1, exporter };
     expect(marks).toEqual([mark, mark, mark]);
-  });
-});
-
-describe("a frame that is too long", () => {
-  it("costs that frame: every viewer gets the state in its place, and hears on", () => {
-    const { hub } = hubOf();
-    const plain = new Played();
-    const packets = new Played();
-    hub.join(plain, PLAIN_FORMAT);
-    hub.join(packets, PACKET_FORMAT);
-    hub.addFrame(event("before"));
-    hub.leaveOutFrame();
-    hub.addFrame(event("after"));
-    const { relay } = JSON.parse(plain.texts.at(-2) ?? "") as { relay: { dropped: number } };
-    expect(relay.dropped).toBe(1);
-    expect(plain.texts.at(-1)).toContain("after");
-    const reader = createPacketReader();
-
-    const kinds = packets.texts.map((text) => {
-      const read = reader.read(text);
-      if (!read.ok) throw new Error(read.error);
-      return read.value.type === "state" ? `${read.value.why} ${read.value.dropped}` : "frames";
-    });
-
-    expect(kinds.slice(0, 3)).toEqual(["joined 0", "frames", "slow 1"]);
-    expect(hub.counts).toMatchObject({ dropped: 2, slow: 0 });
-  });
-
-  it("is known to a viewer that comes back to the place before it", () => {
-    const { hub } = hubOf();
-    hub.addFrame(event("before"));
-    hub.leaveOutFrame();
-    hub.addFrame(event("after"));
-    const viewer = new Played();
-    hub.join(viewer, PACKET_FORMAT, { epoch: "r.1", seq: 1 });
-
-    const whys = viewer.texts.map((text) => {
-      const read = readPacket(text);
-      return read.ok && read.value.type === "state" ? read.value : undefined;
-    });
-
-    expect(whys).toEqual([undefined, expect.objectContaining({ why: "slow", dropped: 2, seq: 4 })]);
-  });
-
-  it("is nothing to correct while nothing is known", () => {
-    const { hub } = hubOf([]);
-    const viewer = new Played();
-    hub.join(viewer, PLAIN_FORMAT);
-    hub.leaveOutFrame();
-    expect(viewer.texts).toEqual([]);
-    hub.addFrame(STATE);
-    expect(viewer.texts[0]).toBe(STATE.toString("utf8"));
   });
 });
 

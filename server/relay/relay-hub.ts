@@ -91,15 +91,6 @@ export class RelayHub {
     }
   }
 
-  /** The exporter's next frame was too long to pass on. */
-  leaveOutFrame(): void {
-    const now = this.#clock.now();
-    this.#feed.leaveOutFrame(now);
-    this.#batches.clear();
-    for (const subscriber of this.#immediate) this.#pump(subscriber, now);
-    this.#flush();
-  }
-
   /** Tells the waiting viewers that the exporter is now connected. */
   onExporterConnected(): void {
     this.#sendBookmarks();
@@ -336,11 +327,6 @@ class Subscriber {
     }
 
     this.#send(take);
-    if (this.#isAtLeftOutFrame()) {
-      this.#slowSince = undefined;
-      return this.#restate(now);
-    }
-
     if (this.#seq < this.#feed.ring.head) {
       if (this.#isTooFarBehind()) {
         this.#slowSince = slowSince ?? now;
@@ -359,24 +345,13 @@ class Subscriber {
     while (
       this.#seq < ring.head &&
       viewer.bufferedAmount < this.#limits.socketBytes &&
-      ring.holds(this.#seq + 1) &&
-      !ring.frame(this.#seq + 1).isLeftOut
+      ring.holds(this.#seq + 1)
     ) {
       const { bytes, until } = take(format, this.#seq + 1);
       viewer.send(bytes);
       this.#seq = until;
       this.#sums = ring.totalsAt(until);
     }
-  }
-
-  /**
-   * Whether the next frame was too long to store, and the socket has room for a state in its place.
-   */
-  #isAtLeftOutFrame(): boolean {
-    const { ring } = this.#feed;
-    const next = this.#seq + 1;
-    const hasRoom = this.viewer.bufferedAmount < this.#limits.socketBytes;
-    return hasRoom && ring.holds(next) && ring.frame(next).isLeftOut;
   }
 
   #isTooFarBehind(): boolean {

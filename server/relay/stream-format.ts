@@ -9,7 +9,7 @@ import {
   writeGreeting,
   writeState,
 } from "../../src/core/stream/relay/index.ts";
-import type { FrameRing, RingFrame } from "./feed.ts";
+import type { FrameRing } from "./feed.ts";
 
 export interface FrameBatch {
   readonly bytes: Buffer;
@@ -44,8 +44,7 @@ export const PLAIN_FORMAT: StreamFormat = {
 function endOfBatch(ring: FrameRing, from: number): number {
   const most = ring.totalsAt(from - 1).bytes + BATCH_LIMIT;
   let until = from;
-  const isNext = ({ totals, isLeftOut }: RingFrame): boolean => !isLeftOut && totals.bytes <= most;
-  while (until < ring.head && isNext(ring.frame(until + 1))) until += 1;
+  while (until < ring.head && ring.frame(until + 1).totals.bytes <= most) until += 1;
   return until;
 }
 

@@ -132,8 +132,8 @@ export class StreamProxy implements PassedStreams {
         const text = binaryFrameText(bytes);
         send(text === undefined ? bytes : redactFrame(text));
       },
-      onTooLong: (bytes) =>
-        viewer?.close(TOO_BIG, `raftglass can't relay a frame of ${bytes} bytes`),
+      onTooLong: (limit) =>
+        viewer?.close(TOO_BIG, `raftglass can't relay a frame of more than ${limit} bytes`),
       onClose: (end) => {
         if (viewer === undefined) {
           this.#reportRefusal(target, end);

@@ -29,7 +29,6 @@ function upstreamOf() {
     random: () => CHANCE,
     log: createRelayLog("text", (line) => log.push(line)),
     onFrame: (wire) => calls.push(wire),
-    onLeftOut: () => calls.push("left out"),
     onConnected: () => {},
     onLost: () => calls.push("lost"),
   });
@@ -127,14 +126,6 @@ describe("the connection to the exporter", () => {
     expect(upstream.isSound()).toBe(false);
   });
 
-  it("passes on that a frame was too long, and stays", () => {
-    const { log, calls, upstream, last } = upstreamOf();
-    last().onOpen(false);
-    last().onTooLong(17_000_000);
-    expect([calls, upstream.isOpen, upstream.longFrames]).toEqual([["left out"], true, 1]);
-    expect(log.at(-1)).toBe("Warning: frame left out (bytes 17000000)");
-  });
-
   it("is left alone where silence is its way", () => {
     const { clock, attempts, last } = upstreamOf();
     last().onOpen(false);
@@ -171,7 +162,6 @@ it("does not take the relay's own stall for an exporter's silence", () => {
     log: createRelayLog("text", (line) => log.push(line)),
     onFrame() {},
     onPast() {},
-    onLeftOut() {},
     onConnected() {},
     onLost() {},
   });

@@ -15,8 +15,6 @@ interface UpstreamDeps extends ReconnectOptions {
   readonly loggedUrl: string;
   readonly log: RelayLog;
   readonly onFrame: (wire: string) => void;
-  /** The next frame was too long, and is lost. */
-  readonly onLeftOut: () => void;
   readonly onConnected: () => void;
   /** An open connection was lost. */
   readonly onLost: () => void;
@@ -39,9 +37,8 @@ export class Upstream {
   isOpen = false;
   /** How many connections have opened. */
   connections = 0;
-  binaryFrames = 0;
-  /** The number of frames that were too long. */
-  longFrames = 0;
+  /** The number of frames that were binary or too long. */
+  refusedFrames = 0;
   readonly #deps: UpstreamDeps;
   readonly #client: ReconnectingClient;
   #openedAt = 0;
@@ -89,7 +86,7 @@ export class Upstream {
   }
 
   #connect(): ReconnectingClient {
-    const { loggedUrl, clock, log, onFrame, onLeftOut, onConnected } = this.#deps;
+    const { loggedUrl, clock, log, onFrame, onConnected } = this.#deps;
     let isLogged = false;
 
     return new ReconnectingClient(this.#deps, {
@@ -109,15 +106,12 @@ export class Upstream {
         if (!this.#pace.isRegular) this.#lookForHeartbeats(wire);
         onFrame(wire);
       },
-      onTooLong: (bytes) => {
-        this.#onFrame();
-        this.longFrames += 1;
-        log.warn("frame left out", { bytes });
-        onLeftOut();
+      onTooLong: () => {
+        this.refusedFrames += 1;
       },
       onBinary: (bytes) => {
         this.#lastFrameAt = clock.now();
-        this.binaryFrames += 1;
+        this.refusedFrames += 1;
         // Logged once per connection, so that it can't fill the log.
         if (!isLogged) log.warn("binary frames refused", { bytes: bytes.length });
         isLogged = true;
@@ -170,7 +164,7 @@ export class Upstream {
   }
 }
 
-/** Frames with more bytes than this are skipped. A state of 20,000 nodes has about 4 MB. */
+/** A frame with more bytes ends the connection. A state of 20,000 nodes has about 4 MB. */
 const FRAME_BYTES_LIMIT = 16_777_216;
 
 export const connectUpstream: ConnectExporter = (url, handlers) =>
@@ -198,9 +192,8 @@ export interface DecodedFrame {
 export class Upstreams implements RelaySource {
   isOpen = false;
   connections = 0;
-  longFrames = 0;
-  /** Binary frames on connections that have been closed. */
-  #earlierBinaryFrames = 0;
+  /** Refused frames on connections that have been closed. */
+  #earlierRefusedFrames = 0;
   readonly #deps: SharedDeps;
   readonly #merger: Merger;
   readonly #stopMeasuring: () => void;
@@ -229,9 +222,9 @@ export class Upstreams implements RelaySource {
     return this.#upstreams.get(this.#merger.watched);
   }
 
-  get binaryFrames(): number {
+  get refusedFrames(): number {
     const open = [...this.#upstreams.values()];
-    return open.reduce((sum, { binaryFrames }) => sum + binaryFrames, this.#earlierBinaryFrames);
+    return open.reduce((sum, { refusedFrames }) => sum + refusedFrames, this.#earlierRefusedFrames);
   }
 
   lastFrameAge(): number | undefined {
@@ -267,10 +260,6 @@ export class Upstreams implements RelaySource {
       loggedUrl: hideSecrets(url),
       asksPast: events.asksPast,
       onFrame: (wire) => events.onFrame({ at: instant(deps.clock.now()), wire }),
-      onLeftOut: () => {
-        this.longFrames += 1;
-        if (isWatched()) deps.onLeftOut();
-      },
       onConnected: () => {
         events.onOpen();
         if (!isWatched()) return;
@@ -285,7 +274,7 @@ export class Upstreams implements RelaySource {
 
     this.#upstreams.set(url, upstream);
     return () => {
-      this.#earlierBinaryFrames += upstream.binaryFrames;
+      this.#earlierRefusedFrames += upstream.refusedFrames;
       this.#upstreams.delete(url);
       upstream.close();
     };

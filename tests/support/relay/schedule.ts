@@ -185,7 +185,6 @@ class ScheduleRun {
         this.#history.addFrame(wire);
         hub.addFrame(Buffer.from(wire));
       },
-      onLeftOut: () => hub.leaveOutFrame(),
       onConnected: () => hub.onExporterConnected(),
       onLost: () => {
         this.#runs += 1;

@@ -57,7 +57,6 @@ export class RelayView implements ClusterObserver {
         };
       },
       onFrame: (wire) => hub.addFrame(Buffer.from(wire)),
-      onLeftOut: () => hub.leaveOutFrame(),
       onConnected: () => hub.onExporterConnected(),
       onLost: () => hub.onExporterLost(),
     });
