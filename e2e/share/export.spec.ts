@@ -262,3 +262,14 @@ test("while one file is written, the other buttons show that they wait", async (
   await panel.getByRole("button", { name: shareText.stop, exact: true }).click();
   for (const button of await buttons.all()) await expect(button).toBeEnabled();
 });
+
+test("a video that the browser leaves empty gets a message", async ({ page, plain }) => {
+  await page.addInitScript(() => {
+    Object.defineProperty(BlobEvent.prototype, "data", { get: () => new Blob([]) });
+  });
+  await sample(page, plain);
+  const panel = await share(page);
+  await panel.getByRole("button", { name: shareText.video.title }).click();
+  await page.getByRole("button", { name: shareText.video.stop }).click();
+  await expect(page.getByText(/This browser recorded an empty video/)).toBeVisible();
+});

@@ -4,8 +4,9 @@ import { CAPTURE } from "../support/command.ts";
 import { FIREFOX } from "../support/find-firefox.ts";
 import { Firefox } from "../support/firefox.ts";
 import { expect, test as base } from "../support/fixtures.ts";
+import { KEEP_RESULTS, watchedFilm } from "../support/saving.ts";
 import { PAGE } from "../support/servers.ts";
-import { classroomShareText } from "../../src/app/share/export.text.ts";
+import { classroomShareText, shareText } from "../../src/app/share/export.text.ts";
 import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 
@@ -73,4 +74,21 @@ test("in Firefox: a live cluster and its past, a lesson, a file", async ({
     await firefox.click(classroomShareText.file.button);
     await expect.poll(() => firefox.text()).toContain("Saved raftglass-classroom.html");
   });
+});
+
+test("in Firefox: slow motion is filmed", async ({ firefox, server, page }) => {
+  await firefox.open(`${server.page}?election=pfsd&step=1`);
+  await firefox.evaluate(KEEP_RESULTS);
+  await firefox.click("Share…");
+  await firefox.click(shareText.video.title);
+  const progress = 'document.querySelector(".share-progress progress")?.value ?? 0';
+  await expect.poll(() => firefox.evaluate(progress), { timeout: 30_000 }).toBeGreaterThan(0.2);
+  await firefox.click(shareText.video.stop);
+  await expect.poll(() => firefox.evaluate('"savedFile" in window')).toBe(true);
+
+  const file = Buffer.from(String(await firefox.evaluate("savedFile")), "base64");
+  const film = await watchedFilm(page, file);
+  expect(film.width).toBe(1_280);
+  expect(film.length).toBeGreaterThan(1);
+  expect(film.moves, "its steps differ").toBeGreaterThan(0);
 });

@@ -155,3 +155,16 @@ export async function watchedFilm(blank: Page, webm: Buffer): Promise<Film> {
     [webm.toString("base64"), LOOKS] as const,
   );
 }
+
+/** Keeps confirmations, which soon vanish, and the file that would open a dialog of the system. */
+export const KEEP_RESULTS = `(() => {
+  window.notices = "";
+  new MutationObserver(() => (notices += document.querySelector(".share .notice")?.innerText ?? ""))
+    .observe(document.body, { subtree: true, childList: true, characterData: true });
+  HTMLAnchorElement.prototype.click = () => {};
+  URL.createObjectURL = (file) => {
+    const reader = new FileReader();
+    reader.onload = () => (window.savedFile = reader.result.split(",")[1]);
+    reader.readAsDataURL(file);
+  };
+})()`;

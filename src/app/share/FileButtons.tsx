@@ -7,7 +7,7 @@ import { useStore } from "zustand";
 import { duration, since } from "../../core/base/index.ts";
 import { filmedTimeRange } from "./film.ts";
 import { FILMED_STEP_MS } from "./step-film.ts";
-import { videoFormat } from "./video-encoders.ts";
+import { videoFormat } from "./video-recorder.ts";
 import { useAppStore } from "../ui/page/index.ts";
 import { shareText } from "./export.text.ts";
 import { type SequenceFormat, sequenceSaver } from "../sequence/index.ts";

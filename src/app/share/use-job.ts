@@ -70,7 +70,8 @@ export function useJobs(onDone?: (sentence: string) => void): Jobs {
             if (sentence !== undefined) report(sentence);
           },
           (error: unknown) => {
-            if (controller.signal.aborted) return;
+            // A job with its own way to stop, such as "Stop and save", still owes its result.
+            if (controller.signal.aborted && texts?.stopLabel === undefined) return;
             setFailure(error instanceof Error ? error.message : shareText.failed);
           },
         )

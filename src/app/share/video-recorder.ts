@@ -1,6 +1,15 @@
 /** Records a canvas as a video: in real time, while the page is visible. */
-import { videoFormat } from "./video-encoders.ts";
-import { withDuration } from "./webm-duration.ts";
+
+/** VP9 comes first: Chromium's VP8 encoder falls behind on a busy machine, and loses the end. */
+const FORMATS = [
+  { name: "WebM", type: "video/webm;codecs=vp9" },
+  { name: "WebM", type: "video/webm" },
+  { name: "MP4", type: "video/mp4" },
+] as const;
+const FRAMES_PER_SECOND = 30;
+const BITS_PER_SECOND = 6_000_000;
+/** A smaller file has a header at most, and no picture. */
+const LEAST_BYTES = 500;
 
 export const VIDEO_WIDTH = 1_280;
 /** How long to wait for the encoder's first frame, which takes seconds on a slow machine. */
@@ -14,6 +23,12 @@ interface Footage {
   readonly play: () => Promise<void>;
 }
 
+/** The format in which this browser records; undefined if it can't. */
+export function videoFormat(): (typeof FORMATS)[number] | undefined {
+  if (typeof MediaRecorder === "undefined") return undefined;
+  return FORMATS.find(({ type }) => MediaRecorder.isTypeSupported(type));
+}
+
 /** Records the canvas while `play` runs. An error's message is worded for the viewer. */
 export async function recordVideo(
   { canvas, draw, play }: Footage,
@@ -23,13 +38,28 @@ export async function recordVideo(
   if (format === undefined) throw new Error("This browser can't record videos.");
 
   draw();
-  const encoding = format.start(canvas);
+  const recorder = new MediaRecorder(canvas.captureStream(FRAMES_PER_SECOND), {
+    mimeType: format.type,
+    videoBitsPerSecond: BITS_PER_SECOND,
+  });
+  const parts: Blob[] = [];
+  let hasStarted = false;
+  recorder.addEventListener("dataavailable", ({ data }) => parts.push(data));
+  recorder.addEventListener("start", () => {
+    hasStarted = true;
+  });
+  const hasFailed = new Promise<boolean>((resolve) => {
+    recorder.addEventListener("stop", () => resolve(false));
+    recorder.addEventListener("error", () => resolve(true));
+  });
+
+  // With a time slice, Chromium would not write the video's duration.
+  recorder.start();
   const began = performance.now();
 
   // Wait for the encoder's first frame: whatever played before it would be missing from the video.
   const isWaiting = (): boolean =>
-    !encoding.hasPicture() && !over.aborted && performance.now() - began < FIRST_PICTURE_MS;
-  let whole: Blob;
+    !hasStarted && !over.aborted && performance.now() - began < FIRST_PICTURE_MS;
   try {
     while (isWaiting()) {
       await nextFrame();
@@ -37,11 +67,13 @@ export async function recordVideo(
     }
     await play();
   } finally {
-    whole = await encoding.finish();
+    recorder.stop();
   }
 
-  if (!encoding.hasPicture()) throw new Error("The browser recorded nothing.");
-  return format.name === "WebM" ? withDuration(whole) : whole;
+  if (await hasFailed) throw new Error("The browser stopped the recording.");
+  const video = new Blob(parts, { type: format.type.replace(/;.*/, "") });
+  if (video.size >= LEAST_BYTES) return video;
+  throw new Error("This browser recorded an empty video. Try Chrome or Firefox.");
 }
 
 /** Rounds a length up to an even number, because encoders need an even width and height. */
