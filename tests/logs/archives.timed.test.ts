@@ -122,6 +122,41 @@ it.each(PACKED)(
   },
 );
 
+describe("a tar of several files", () => {
+  const text = LOG.repeat(100);
+  const tarOf = (...names: string[]) =>
+    packTar(names.map((name) => ({ header: { name, size: text.length }, body: text })));
+
+  it("that stops early keeps all that came before, and says so", async () => {
+    const whole = Buffer.from(await tarOf("a", "b", "c", "d"));
+    const kept = LOG.repeat(60);
+    const cut = whole.subarray(0, whole.lastIndexOf(text) + kept.length);
+    const texts: Record<string, string> = {};
+    const readAll = async (): Promise<void> => {
+      for await (const { name, content } of unpack(fileOf("t", cut, 65_536), () => {})) {
+        for await (const piece of content.pieces()) {
+          texts[name] = (texts[name] ?? "") + Buffer.from(piece).toString();
+        }
+      }
+    };
+
+    await expect(readAll()).rejects.toThrow("It is cut off.");
+    expect(texts).toEqual({ "t/a": text, "t/b": text, "t/c": text, "t/d": kept });
+    expect((await logsOf(cut)).skipped?.join()).toMatch(/packed\/d.*cut off/);
+  });
+
+  it("that has another appended gives the files of both", async () => {
+    const both = Buffer.concat([await tarOf("a", "b"), await tarOf("c")]);
+    const { texts, notes } = await readInputs(fileOf("t", both, 65_536));
+    expect([texts, notes]).toEqual([{ "t/a": text, "t/b": text, "t/c": text }, []]);
+  });
+
+  it("gives the files behind a sparse one, as tar -S packs /var/log/lastlog", async () => {
+    const { texts } = await readInputs(fileOf("t", sampleFile("sparse.tar.gz")));
+    expect(texts).toEqual({ "t/a.log": TEXT, "t/b.log": TEXT });
+  });
+});
+
 it("a support archive is read with the xz in it, and other files are counted", async () => {
   const { texts = {}, notes } = await readInputs(fileOf("s", sampleFile("support.tar.xz")));
   expect(texts).toEqual({

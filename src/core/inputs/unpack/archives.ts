@@ -160,8 +160,9 @@ function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-// Tar. We read the files one after the other while the bytes arrive. Libraries either don't report
-// that an archive is cut off, or drop what came just before the cut.
+// Tar. We read the files one after the other while the bytes arrive. modern-tar's streams drop the
+// whole files that they have queued when an archive is cut off, and stop at a sparse file or an
+// appended archive.
 
 export const TAR_HEADER_BYTES = 512;
 const FOLDER = "5";
