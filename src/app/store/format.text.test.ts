@@ -38,6 +38,7 @@ test("an instant is read as minutes, seconds and thousandths, and hours if there
 test("counts are grouped by threes and agree with their noun", () => {
   expect(formatNumber(262_144)).toBe("262,144");
   expect(formatNumber(999)).toBe("999");
+  expect(formatNumber(-0.2)).toBe("0");
   expect(formatCount(1, "message")).toBe("1 message");
   expect(formatCount(1_241, "message")).toBe("1,241 messages");
 });

@@ -76,9 +76,8 @@ function fraction(ms: number, decimals: Decimals): string {
 
 /** A whole number with thousands separators: “262,144”. */
 export function formatNumber(value: number): string {
-  return Math.round(value)
-    .toString()
-    .replace(/\B(?=(\d{3})+$)/g, ",");
+  // Intl would write a negative zero with its sign.
+  return (Math.round(value) + 0).toLocaleString("en");
 }
 
 /** A count in at most six characters, for narrow columns: “12,345”, “123 k”, “4.6 M”. */
