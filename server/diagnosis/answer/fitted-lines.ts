@@ -1,5 +1,5 @@
 /** Fits the parts of a short answer into twelve lines of a terminal. */
-import { displayText, sumOf } from "../../../src/core/base/index.ts";
+import { displayText, sumOf, widthOf, wrapWords } from "../../../src/core/base/index.ts";
 
 export interface Part {
   readonly text: string;
@@ -89,24 +89,11 @@ function linesOf({ text, form }: Part, columns: number): string[] {
   if (form === "command") return [`  ${text}`];
 
   const [lead, indent] = form === "quote" ? ["  ", "    "] : ["", ""];
-  const lines: string[] = [];
-  for (const [, gap = "", word = ""] of text.matchAll(/(\s*)(\S+)/g)) {
-    const longer = `${lines.at(-1)}${gap.length > 1 ? "  " : " "}${word}`;
-    if (lines.length > 0 && widthOf(longer) <= columns) {
-      lines[lines.length - 1] = longer;
-    } else {
-      lines.push(`${lines.length === 0 ? lead : indent}${word}`);
-    }
-  }
-
-  return lines;
+  // A wider gap stays, such as the one between a quote's place and its text.
+  const words = text.replace(/\s{2,}/g, "  ").match(/(?:(?<= ) )?\S+/g) ?? [];
+  return wrapWords(words, columns, lead, indent);
 }
 
 function rowsOf(lines: readonly string[], columns: number): number {
   return lines.reduce((rows, line) => rows + Math.ceil(widthOf(line) / columns), 0);
-}
-
-/** A line's width in terminal columns. East Asian letters and emoji take two. */
-function widthOf(line: string): number {
-  return line.length + (line.match(/[\u1100-\u115f\u2300-\ud7a3\uf900-\uffe6]/g)?.length ?? 0);
 }

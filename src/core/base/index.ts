@@ -37,3 +37,4 @@ export { trimAddress, withoutPunctuation } from "./link-end.ts";
 export { memoizeWeak } from "./memoize-weak.ts";
 export { cellsIn } from "./table-cells.ts";
 export { formatDuration, formatWholeSeconds } from "./format-duration.ts";
+export { widthOf, wrapWords } from "./wrap.ts";

@@ -1,5 +1,5 @@
 /** An answer as lines for a terminal. Sentences wrap; commands, links and places never do. */
-import { displayText } from "../../../../core/base/index.ts";
+import { displayText, wrapWords } from "../../../../core/base/index.ts";
 import type { Evidence, NextStep } from "../../../../core/stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
@@ -125,7 +125,7 @@ function paragraphLines({ sentences, places }: AnswerParagraph, time: string): r
   );
   return [
     ...sentences.flatMap((sentence, index) => wrapped(sentence, index === 0 ? lead : blank(lead))),
-    ...filled(list, blank(lead), blank(lead)),
+    ...wrapWords(list, COLUMNS, blank(lead), blank(lead)),
   ];
 }
 
@@ -146,25 +146,5 @@ const PLAIN_WORDS = /^[!-~]+(?: [!-~]+)*$/;
  */
 function wrapped(text: string, lead: string, indent = blank(lead)): readonly string[] {
   if (lead.length + text.length <= COLUMNS && PLAIN_WORDS.test(text)) return [lead + text];
-  return filled(safe(text).split(/\s+/).filter(Boolean), lead, indent);
-}
-
-function filled(words: readonly string[], lead: string, indent: string): readonly string[] {
-  const lines: string[] = [];
-  let from = 0;
-  while (from < words.length) {
-    const start = from === 0 ? lead : indent;
-    let width = start.length + (words[from]?.length ?? 0);
-    let to = from + 1;
-    for (; to < words.length; to += 1) {
-      width += 1 + (words[to]?.length ?? 0);
-      if (width > COLUMNS) break;
-    }
-
-    // `join` makes a flat string, which takes less memory than a concatenation.
-    lines.push([start, words.slice(from, to).join(" ")].join(""));
-    from = to;
-  }
-
-  return lines;
+  return wrapWords(safe(text).split(/\s+/).filter(Boolean), COLUMNS, lead, indent);
 }
