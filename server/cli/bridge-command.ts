@@ -3,14 +3,13 @@ import { Command, Option } from "commander";
 import { ok } from "../../src/core/base/index.ts";
 import type { RecordFlags } from "../commands/record.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
-import { RECORD_EXIT_CODES } from "../shared/help.ts";
-import type { CommandContext } from "../shared/io.ts";
+import type { CommandContext, ExitCode, Io } from "../shared/io.ts";
 import { addExportPortOption, addListenOptions, addPageOptions } from "../shared/listen-options.ts";
 import * as read from "../shared/option-parsers.ts";
 import { BRIDGE_KINDS, openBridge } from "../diagnosis/bridge/bridge-kinds.ts";
 import type { BridgeFlags, BridgeKind } from "../diagnosis/bridge/bridge.ts";
 
-export const BRIDGE_NAMES = BRIDGE_KINDS.map(({ name }) => name);
+const BRIDGE_NAMES = BRIDGE_KINDS.map(({ name }) => name);
 
 /** The default interval at which each member is polled. */
 const POLL_MS = 100;
@@ -52,23 +51,22 @@ function addClusterOptions(command: Command, kind: BridgeKind): void {
   kind.addOptions(command);
 }
 
-/**
- * Adds the options of all bridges, none of them required, to a command that detects the system
- * itself.
- */
+/** Adds the options of all bridges, none of them required, to a command that serves them all. */
 export function addOptionsOfAllKinds(command: Command): void {
-  for (const kind of BRIDGE_KINDS) {
-    const own = new Command();
-    kind.addOptions(own);
-    for (const option of own.options) {
-      if (!command.options.some(({ long }) => long === option.long)) {
-        command.addOption(option.makeOptionMandatory(false));
-      }
+  for (const option of BRIDGE_KINDS.flatMap(optionsOf)) {
+    if (!command.options.some(({ long }) => long === option.long)) {
+      command.addOption(option.makeOptionMandatory(false));
     }
   }
 
   addPollOption(command);
   command.addOption(new Option("--bridge <kind>", "the system at the URLs").choices(BRIDGE_NAMES));
+}
+
+function optionsOf(kind: BridgeKind): readonly Option[] {
+  const command = new Command();
+  kind.addOptions(command);
+  return command.options;
 }
 
 function addPollOption(command: Command): void {
@@ -91,74 +89,36 @@ Examples:
   raftglass bridge etcd --help                   all options for etcd
 ${BRIDGE_EXIT_CODES}`;
 
-// `raftglass record --bridge KIND URL…`: records a real cluster, without an exporter.
+/** `raftglass record --bridge KIND URL…`: records a real cluster, without an exporter. */
+export async function recordBridge(
+  kind: BridgeKind,
+  urls: readonly string[],
+  flags: BridgeFlags & RecordFlags,
+  io: Io,
+): Promise<ExitCode> {
+  const { recordSource } = await import("../commands/record.ts");
+  const { connectToBridge } = await import("../diagnosis/bridge/bridge-exporter.ts");
 
-/**
- * Adds a hidden command for each bridge, with that bridge's options. `toBridgeCommand` selects it.
- */
-export function addRecordBridge(program: Command, { io, ended }: CommandContext): void {
-  for (const kind of BRIDGE_KINDS) {
-    const command = program
-      .command("record-bridge", { hidden: true })
-      .name(nameOf(kind.name))
-      .description(`record a cluster to a file: ${kind.description}`);
-
-    addClusterOptions(command, kind);
-    addRecordingOptions(command);
-    command.addHelpText("after", `${examplesOf(kind)}\n${RECORD_EXIT_CODES}`);
-
-    command.action(async (urls: readonly string[], flags: BridgeFlags & RecordFlags) => {
-      const { recordSource } = await import("../commands/record.ts");
-      const { connectToBridge } = await import("../diagnosis/bridge/bridge-exporter.ts");
-
-      const code = await recordSource(flags, io, async () => {
-        io.err("Looking for the cluster.");
-        const opened = await openBridge(kind, urls, flags);
-        if (!opened.ok) return opened;
-        const { title: name, complaints } = opened.value;
-        for (const complaint of complaints) io.err(complaint);
-        return ok({ name, connect: (handlers) => connectToBridge(opened.value, handlers) });
-      });
-
-      ended(code);
-    });
-  }
+  return recordSource(flags, io, async () => {
+    io.err("Looking for the cluster.");
+    const opened = await openBridge(kind, urls, flags);
+    if (!opened.ok) return opened;
+    const { title: name, complaints } = opened.value;
+    for (const complaint of complaints) io.err(complaint);
+    return ok({ name, connect: (handlers) => connectToBridge(opened.value, handlers) });
+  });
 }
 
-function examplesOf({ name, example }: Pick<BridgeKind, "name" | "example">): string {
-  return `
-Events are inferred from what changed in the cluster, and marked as derived.
-
-Examples:
-  raftglass ${nameOf(name)} ${example} -o run.ndjson`;
+/** Refuses an option of another kind, such as `--queue` for etcd, which would have no effect. */
+export function refuseOtherKinds(command: Command, kind: BridgeKind | undefined): void {
+  const own = new Set(kind && optionsOf(kind).map(({ long }) => long));
+  const other = BRIDGE_KINDS.flatMap(optionsOf).find(
+    (option) =>
+      !own.has(option.long) && command.getOptionValueSource(option.attributeName()) === "cli",
+  );
+  if (other === undefined) return;
+  command.error(`error: ${other.long} ${kind ? `is not for ${kind.name}` : "needs --bridge"}`);
 }
-
-/** The command's name in the help. */
-function nameOf(kind: string): string {
-  return `record --bridge ${kind}`;
-}
-
-/** Turns `record … --bridge KIND …` into that kind's command. The parser refuses unknown kinds. */
-export function toBridgeCommand(
-  words: readonly string[],
-  fromEnvironment: string | undefined,
-): readonly string[] {
-  const [first, ...rest] = words;
-  if (first !== "record") return words;
-
-  const joined = rest.find((word) => word.startsWith(JOINED));
-  const place = rest.indexOf(OPTION);
-  const written = joined?.slice(JOINED.length) ?? (place < 0 ? undefined : rest[place + 1]);
-  const kind = written ?? fromEnvironment;
-  if (kind === undefined || !BRIDGE_NAMES.includes(kind)) return words;
-
-  const isOfOption = (word: string, index: number): boolean =>
-    word === joined || (place >= 0 && (index === place || index === place + 1));
-  return [nameOf(kind), ...rest.filter((word, index) => !isOfOption(word, index))];
-}
-
-const OPTION = "--bridge";
-const JOINED = `${OPTION}=`;
 
 /** The options for the file and the duration of a recording. */
 export function addRecordingOptions(command: Command): void {

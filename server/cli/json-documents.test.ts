@@ -135,9 +135,7 @@ describe("the document on the command line names", () => {
 
   it("every command", () => {
     for (const command of commands) {
-      if (!command.name().startsWith("record --bridge")) {
-        expect(COMMANDS_PAGE).toMatch(new RegExp(`^\\| \\[?\`${command.name()}[\` ]`, "m"));
-      }
+      expect(COMMANDS_PAGE).toMatch(new RegExp(`^\\| \\[?\`${command.name()}[\` ]`, "m"));
     }
   });
 });

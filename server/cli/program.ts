@@ -1,7 +1,7 @@
 /** Puts the command line together, and declares `show`, `serve`, `play` and `relay`. */
 import { existsSync } from "node:fs";
 import { type Command, CommanderError, Option } from "commander";
-import { addBridge, addRecordBridge, toBridgeCommand } from "./bridge-command.ts";
+import { addBridge } from "./bridge-command.ts";
 import type { PlayFlags } from "../commands/play.ts";
 import type { RelayFlags } from "../commands/relay.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
@@ -81,7 +81,6 @@ export function createProgram(
   addShow(program, context);
   addPlay(program, context);
   addRecord(program, context);
-  addRecordBridge(program, context);
   addCheck(program, context);
   addDoctor(program, context);
   addStatus(program, context);
@@ -146,7 +145,6 @@ function withDefaultCommand(
 
   const named = first !== undefined && !first.startsWith("-");
   if (first === "pfsd") return fromGoFlags(words);
-  if (first === "record") return toBridgeCommand(words, process.env["RAFTGLASS_BRIDGE"]);
 
   const has = (option: RegExp): boolean => words.some((word) => option.test(word));
   const isShown =

@@ -3,11 +3,18 @@
  * and `doctor`.
  */
 import { type Command, InvalidArgumentError } from "commander";
-import { BRIDGE_NAMES, addOptionsOfAllKinds, addRecordingOptions } from "./bridge-command.ts";
+import {
+  addOptionsOfAllKinds,
+  addRecordingOptions,
+  recordBridge,
+  refuseOtherKinds,
+} from "./bridge-command.ts";
 import type { CheckFlags } from "../commands/check.ts";
 import type { DoctorFlags } from "../commands/doctor.ts";
 import type { HistoryFlags } from "../commands/history.ts";
 import type { RecordFlags } from "../commands/record.ts";
+import { BRIDGE_KINDS } from "../diagnosis/bridge/bridge-kinds.ts";
+import type { BridgeFlags } from "../diagnosis/bridge/bridge.ts";
 import {
   CHECK_EXAMPLES,
   DOCTOR_EXAMPLES,
@@ -20,26 +27,38 @@ import { addKubectlOptions } from "../shared/kubectl-options.ts";
 import * as read from "../shared/option-parsers.ts";
 import type { StatusFlags } from "../commands/status.ts";
 
+type AnyRecordFlags = RecordFlags & BridgeFlags & { readonly bridge?: string };
+
 export function addRecord(program: Command, { io, ended }: CommandContext): void {
   const command = program
     .command("record")
-    .description("record what an exporter sends")
-    .argument(
-      "<URL...>",
-      "one or more exporters of a cluster: host, host:port, ws://…",
-      read.exporters,
-    )
-    .option(
-      "--bridge <kind>",
-      `a cluster without an exporter: ${BRIDGE_NAMES.join(", ")} (see --bridge KIND --help)`,
-      refuseUnknownBridge,
-    );
+    .description("record what an exporter sends, or with --bridge a cluster without one")
+    .argument("<URL...>", "a cluster's exporters: host, host:port, ws://…; or a bridge's URLs");
 
   addRecordingOptions(command);
-  command.addHelpText("after", RECORD_EXAMPLES).action(async (url: string, flags: RecordFlags) => {
+  addOptionsOfAllKinds(command);
+  command.addHelpText("after", RECORD_EXAMPLES);
+
+  command.action(async (urls: readonly string[], flags: AnyRecordFlags) => {
+    const kind = BRIDGE_KINDS.find(({ name }) => name === flags.bridge);
+    refuseOtherKinds(command, kind);
+    if (kind !== undefined) return ended(await recordBridge(kind, urls, flags, io));
+
     const { record } = await import("../commands/record.ts");
-    ended(await record(url, flags, io));
+    ended(await record(exportersIn(urls, command), flags, io));
   });
+}
+
+/** Only the options tell whether the arguments are exporters, so commander can't parse them. */
+function exportersIn(urls: readonly string[], command: Command): string {
+  try {
+    return (
+      urls.reduce<string | undefined>((list, url) => read.exporters(url, list), undefined) ?? ""
+    );
+  } catch (error) {
+    if (!(error instanceof InvalidArgumentError)) throw error;
+    return command.error(`error: ${error.message}`);
+  }
 }
 
 const LISTEN_S = 10;
@@ -122,9 +141,4 @@ export function addDoctor(program: Command, { io, ended }: CommandContext): void
       const { doctor } = await import("../commands/doctor.ts");
       ended(await doctor(url, flags, io));
     });
-}
-
-/** Runs only for an unknown kind, because known kinds have their own commands. */
-function refuseUnknownBridge(): never {
-  throw new InvalidArgumentError(`Known are: ${BRIDGE_NAMES.join(", ")}.`);
 }

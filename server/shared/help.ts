@@ -93,7 +93,7 @@ Examples:
   raftglass play run.ndjson.gz                    compressed, or an archive, or a folder
 ${EXIT_CODES}`;
 
-export const RECORD_EXIT_CODES = `
+const RECORD_EXIT_CODES = `
 Exit codes:
   0    recorded until the exporter ended, Ctrl-C or --for
   1    failed: no connection, no frame, a full disk
@@ -103,12 +103,17 @@ export const RECORD_EXAMPLES = `
 Each frame is written as it comes: a crash loses at most the last line. After a lost connection it
 connects again and notes the gap.
 
+With --bridge, events are inferred from what changed in the cluster, and marked as derived. User and
+password come from --password-file, or from RAFTGLASS_ETCD_USER and RAFTGLASS_ETCD_PASSWORD, or
+RAFTGLASS_RABBITMQ_USER and RAFTGLASS_RABBITMQ_PASSWORD. See also: raftglass bridge KIND --help
+
 Examples:
   raftglass record pfsd-1 -o run.ndjson             until Ctrl-C
   raftglass record pfsd-1 -o run.ndjson --for 60    for a minute
   raftglass record pfsd-1 -o run.ndjson.gz          compressed; a crash loses the last second
   raftglass record --bridge etcd http://10.0.0.1:2379 -o run.ndjson
   raftglass record --bridge nats n1:8222 n2:8222 n3:8222 -o run.ndjson
+  raftglass record --bridge rabbitmq http://10.0.0.1:15672 --queue orders -o run.ndjson
 ${RECORD_EXIT_CODES}`;
 
 export const CHECK_EXAMPLES = `

@@ -50,8 +50,6 @@ export interface BridgeKind<Flags extends BridgeFlags = BridgeFlags> {
   readonly description: string;
   /** Describes a URL in the help: `<URL...>`. */
   readonly urls: string;
-  /** An example of a URL, with the options that are required. */
-  readonly example: string;
   /**
    * How `status` recognises this kind: by its usual port, by an option that only it has, or by the
    * text at a path that needs no login.

@@ -6,7 +6,6 @@ export const ETCD_BRIDGE: BridgeKind<BridgeFlags & CredentialFlags> = {
   name: "etcd",
   description: "watch an etcd cluster, 3.4 or newer; one endpoint is enough",
   urls: "a member's client URL: http://host:2379, or host:port",
-  example: "http://10.0.0.1:2379",
   marks: { port: 2379, path: "/version", text: /"etcdserver"/ },
   addOptions(command) {
     addTlsOptions(command).option(

@@ -6,7 +6,6 @@ export const NATS_BRIDGE: BridgeKind<BridgeFlags & NatsFlags> = {
   name: "nats",
   description: "watch NATS JetStream: its meta group, or the group of a stream; list all servers",
   urls: "a server's monitoring URL: http://host:8222, or host:port",
-  example: "http://10.0.0.1:8222",
   marks: { port: 8222, option: "stream", path: "/varz", text: /"server_id"/ },
   addOptions(command) {
     command

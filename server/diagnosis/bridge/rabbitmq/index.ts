@@ -6,7 +6,6 @@ export const RABBITMQ_BRIDGE: BridgeKind<RabbitFlags> = {
   name: "rabbitmq",
   description: "watch a RabbitMQ quorum queue, 3.10 or newer; one node is enough",
   urls: "a node's management URL: http://host:15672, or host:port",
-  example: "http://10.0.0.1:15672 --queue orders",
   marks: { port: 15_672, option: "queue", path: "/", text: /RabbitMQ Management/ },
   addOptions(command) {
     command
