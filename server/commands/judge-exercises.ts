@@ -39,7 +39,7 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
   const read = await readText(path, io);
   if (!read.ok) return exitWith(io, read.error);
 
-  const { handIns, skipped } = readHandIns(read.value);
+  const { handIns, skipped } = await readHandIns(read.value);
   const marked: MarkedHandIn[] = [];
   for (const handIn of handIns) {
     const one = await judgeHandIn(handIn, io.stop);

@@ -10,10 +10,10 @@ const URL = `${TASK}/${RUN}`;
 const NONE = "No link was handed in.";
 
 /** Each student's name, with what is wrong unless the run was read. */
-function read(text: string | Buffer): readonly string[] {
+async function read(text: string | Buffer): Promise<readonly string[]> {
   const decoded = decodeText(Buffer.from(text));
   if (!decoded.ok) throw new Error(decoded.error);
-  return readHandIns(decoded.value).handIns.map(({ name, link }) => {
+  return (await readHandIns(decoded.value)).handIns.map(({ name, link }) => {
     if (typeof link === "string") return `${name}: ${link}`;
     return link.exercise === "lost-write" && link.runText === RUN
       ? name
@@ -49,11 +49,11 @@ test.each([
   ["in Google's redirect", `https://www.google.com/url?q=${escaped}&sa=D`],
   ["in Proofpoint's version 3", proofpoint()],
   ["in Proofpoint's version 2", `https://urldefense.proofpoint.com/v2/url?u=${dashed}&d=D`],
-])("a link is read %s", (_, link) => {
-  expect(read(`Ann Lee: ${link}\nBob: ${URL}`)).toEqual(["Ann Lee", "Bob"]);
+])("a link is read %s", async (_, link) => {
+  expect(await read(`Ann Lee: ${link}\nBob: ${URL}`)).toEqual(["Ann Lee", "Bob"]);
 });
 
-test("a student without a run is listed with the cause", () => {
+test("a student without a run is listed with the cause", async () => {
   const lines = [
     "Subject: week 3",
     "Abe: later",
@@ -66,7 +66,7 @@ test("a student without a run is listed with the cause", () => {
     "That is all for today.",
   ];
 
-  expect(read(lines.join("\n"))).toEqual([
+  expect(await read(lines.join("\n"))).toEqual([
     `Abe: ${NONE}`,
     "Ann: ",
     "Bob",
@@ -76,7 +76,7 @@ test("a student without a run is listed with the cause", () => {
     expect.stringMatching(/^Fay: .* playground/),
   ]);
 
-  expect(readHandIns(lines.join("\n")).skipped).toEqual([1, 9]);
+  expect((await readHandIns(lines.join("\n"))).skipped).toEqual([1, 9]);
 });
 
 const TABLE = `Name,Link\r\nAbe,\r\n"Müller, Zoë","${URL}"\r\n`;
@@ -97,25 +97,25 @@ test.each([
     `Time,Username,Last name,First name,Answer\n9:00,a1,Abe,,"Sorry,\nill"\n` +
       `9:05,m2,"Müller,",Zoë,"My ""run"":\n${URL}\nBye"`,
   ],
-])("a table is read with %s", (_, table) => {
-  expect(read(table)).toEqual([`Abe: ${NONE}`, "Müller, Zoë"]);
+])("a table is read with %s", async (_, table) => {
+  expect(await read(table)).toEqual([`Abe: ${NONE}`, "Müller, Zoë"]);
 });
 
-test("an empty name is not replaced by another column", () => {
-  expect(read(`Name,Link,Note\n,${URL},late`)).toEqual([""]);
+test("an empty name is not replaced by another column", async () => {
+  expect(await read(`Name,Link,Note\n,${URL},late`)).toEqual([""]);
 });
 
-test("a row above the first link is skipped if it doesn't reach the link's column", () => {
+test("a row above the first link is skipped if it doesn't reach the link's column", async () => {
   const table = `Spring,2027\nAnn,Lee,${URL}`;
-  expect(read(table)).toEqual(["Ann Lee"]);
-  expect(readHandIns(table).skipped).toEqual([1]);
+  expect(await read(table)).toEqual(["Ann Lee"]);
+  expect((await readHandIns(table)).skipped).toEqual([1]);
 });
 
-test("a table is read if its first link is in a cell that goes on in the next line", () => {
-  expect(read(`Name,Link\nAnn,"${URL}\nThank you!"\nAbe,`)).toEqual(["Ann", `Abe: ${NONE}`]);
+test("a table is read if its first link is in a cell that goes on in the next line", async () => {
+  expect(await read(`Name,Link\nAnn,"${URL}\nThank you!"\nAbe,`)).toEqual(["Ann", `Abe: ${NONE}`]);
 });
 
-test("in mail the sender is the student", () => {
+test("in mail the sender is the student", async () => {
   const mails = [
     "From: =?utf-8?Q?Zo=C3=AB_Roy?= <zoe@example.org>",
     "Content-Transfer-Encoding: quoted-printable",
@@ -132,7 +132,38 @@ test("in mail the sender is the student", () => {
     `Dia: ${URL}`,
   ];
 
-  expect(read(mails.join("\n"))).toEqual(["Zoë Roy", `bob@example.org: ${NONE}`, "Cem", "Dia"]);
+  expect(await read(mails.join("\n"))).toEqual([
+    "Zoë Roy",
+    `bob@example.org: ${NONE}`,
+    "Cem",
+    "Dia",
+  ]);
+});
+
+const base64 = (text: string): string => wrapped(Buffer.from(text).toString("base64"), "\n");
+const part = (type: string, text: string): string =>
+  `Content-Type: ${type}\nContent-Transfer-Encoding: base64\n\n${base64(text)}\n`;
+const mailOf = (from: string, ...parts: string[]): string =>
+  `MIME-Version: 1.0\nFrom: ${from}\nContent-Type: multipart/mixed; boundary=b\n\n` +
+  `${parts.map((each) => `--b\n${each}`).join("")}--b--\n`;
+
+test("mail in base64 is read, with the link in its text, its HTML or an attached text", async () => {
+  const attached = "text/plain\nContent-Disposition: attachment; filename=run.txt";
+  const mails = [
+    mailOf("=?iso-8859-2?Q?=A3ucja?=\n <l@example.org>", part("text/plain", `Hi!\n${URL}`)),
+    mailOf("b@example.org", part("text/html", `<a href="${URL}">My run</a>`)),
+    mailOf("Cem <c@example.org>", part("text/plain", "Attached."), part(attached, URL)),
+    mailOf("Dia <d@example.org>", part("text/plain", "Tomorrow.")),
+  ];
+  const mbox = mails.map((mail) => `From x@example.org Mon Jan  4 09:00:00 2027\n${mail}\n`);
+  const text = mbox.join("").replaceAll("\n", "\r\n");
+  expect(await read(text)).toEqual(["Łucja", "b@example.org", "Cem", `Dia: ${NONE}`]);
+
+  // Each student's line is within their own mail.
+  const mailAt = (line: number): number =>
+    text.split("\n", line).filter((each) => each.startsWith("MIME")).length;
+  const { handIns } = await readHandIns(text);
+  expect(handIns.map(({ line }) => mailAt(line))).toEqual([1, 2, 3, 4]);
 });
 
 test.each([
@@ -147,8 +178,8 @@ test.each([
   "Group A\nAnn\nURL\n\nGroup B\nBob\nURL\n\nDia Roy",
   "Name,Link\nGroup A,\nAnn,URL\nGroup B,\nName,Link\nBob,URL\nDia Roy,",
   "Group,Name,Link\n,Ann,URL\nGroup B,,\n,Bob,URL\n,Dia Roy,",
-])("a heading is no student in %j", (list) => {
-  expect(read(list.replaceAll("URL", URL))).toEqual(["Ann", "Bob", `Dia Roy: ${NONE}`]);
+])("a heading is no student in %j", async (list) => {
+  expect(await read(list.replaceAll("URL", URL))).toEqual(["Ann", "Bob", `Dia Roy: ${NONE}`]);
 });
 
 test.each([
@@ -162,6 +193,6 @@ test.each([
   ["Dia R", "Ann: URL\n\nDia R\n\nBob: URL"],
   ["Dia", "Ann: URL\n\nDia:\nBob: URL"],
   ["dia@student.example", "Ann: URL\ndia@student.example:"],
-])("%s is no heading in %j", (name, list) => {
-  expect(read(list.replaceAll("URL", URL))).toContain(`${name}: ${NONE}`);
+])("%s is no heading in %j", async (name, list) => {
+  expect(await read(list.replaceAll("URL", URL))).toContain(`${name}: ${NONE}`);
 });

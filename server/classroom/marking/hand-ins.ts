@@ -1,8 +1,9 @@
 /** Reads who handed in what from a list, a table or mail. */
+import { decodeWords } from "postal-mime";
 import { cellsIn } from "../../../src/core/base/index.ts";
-import { decodeText } from "../../../src/core/inputs/index.ts";
-import { type ExerciseLink, LINK, type LinkedLine, linkedLines } from "./links-in-text.ts";
+import { type ExerciseLink, LINK, type LinkedLine } from "./links-in-text.ts";
 import { findSetOffLines, readsLikeHeading } from "./list-headings.ts";
+import { decodedLines } from "./mail-lines.ts";
 
 export interface HandIn {
   readonly line: number;
@@ -19,9 +20,11 @@ interface HandIns {
   readonly skipped: readonly number[];
 }
 
-export function readHandIns(text: string): HandIns {
-  const isMail = /^(?:> ?)*From: .*@/m.test(text);
-  return isMail ? readMail(text) : readList(linkedLines(text));
+const SENDER = /^(?:> ?)*From: .*@/;
+
+export async function readHandIns(text: string): Promise<HandIns> {
+  const lines = await decodedLines(text);
+  return lines.some((line) => SENDER.test(line.text)) ? readMail(lines) : readList(lines);
 }
 
 /**
@@ -38,9 +41,6 @@ const NO_LINK = "No link was handed in.";
 
 function whyNoLink(text: string): string {
   if (text.includes("#run=")) return "The link is to a run of the playground, not of an exercise.";
-  if (/^Content-Transfer-Encoding: base64/im.test(text)) {
-    return "No link was found, but a part of the mail is in base64. Save it as plain text.";
-  }
   if (!text.includes("://")) return NO_LINK;
   return "The link names no exercise. It was cut off, or replaced by a link scanner or shortener.";
 }
@@ -58,15 +58,10 @@ const withoutColon = (label: string): string => label.replace(/:$/, "").trim();
 const NAME =
   /^(?:[\p{Lu}\p{Lo}][\p{L}\p{M}'’.-]*,? (?:\S+ ){0,3})?[\p{Lu}\p{Lo}][\p{L}\p{M}'’-]*$/u;
 
-function readMail(text: string): HandIns {
-  const isEscaped = /^Content-Transfer-Encoding: quoted-printable/im.test(text);
+function readMail(lines: readonly LinkedLine[]): HandIns {
   const mails: LinkedLine[][] = [[]];
-
-  // Joins lines that quoted-printable has wrapped, and adds blank lines to keep the line numbers.
-  const joined = (all: string): string =>
-    unquoted(all.replace(/=\r?\n/g, "")) + "\n".repeat(all.split("\n").length - 1);
-  for (const line of linkedLines(isEscaped ? text.replace(/(?:.*=\r?\n)*.+/g, joined) : text)) {
-    if (/^(?:> ?)*From: .*@/.test(line.text)) mails.push([]);
+  for (const line of lines) {
+    if (SENDER.test(line.text)) mails.push([]);
     mails.at(-1)?.push(line);
   }
 
@@ -99,23 +94,7 @@ function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
 /** The sender's name or address in a `From:` header. Decodes non-ASCII names (RFC 2047). */
 function readSender(header: string): string {
   const [name = "", address = ""] = header.slice(header.indexOf(":") + 1).split(/[<>]/);
-  const decoded = name.replace(/=\?[\w-]+\?([bq])\?([^?]*)\?=(?: (?==\?))?/gi, (_, kind, word) =>
-    /b/i.test(String(kind))
-      ? decode(Buffer.from(String(word), "base64"))
-      : unquoted(String(word).replaceAll("_", " ")),
-  );
-  return decoded.replaceAll('"', "").trim() || address;
-}
-
-function decode(bytes: Uint8Array): string {
-  const text = decodeText(bytes);
-  return text.ok ? text.value : "";
-}
-
-function unquoted(text: string): string {
-  return text.replace(/(?:=[\dA-F]{2})+/g, (run) =>
-    decode(Buffer.from(run.replaceAll("=", ""), "hex")),
-  );
+  return decodeWords(name).replaceAll('"', "").trim() || address;
 }
 
 const SEPARATORS = ["\t", ";", ",", "|"];
