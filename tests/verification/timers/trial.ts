@@ -10,7 +10,7 @@ import { WARM_UP_MS, traceOf } from "../faults/views/trace.ts";
 import type { Stream } from "../laws/stream.ts";
 
 /** The instants of one member. */
-export interface TrueTimer {
+interface TrueTimer {
   /** A message restarted its timer. */
   readonly restarts: number[];
   /** A leader's call arrived. */
