@@ -56,7 +56,7 @@ const GRAIN = 1 / 12;
  */
 const LONGEST_OVERDUE_MS = 30_000;
 const TIMER_CALLS = new Set(["heartbeat", "append-entries", "install-snapshot", "request-vote"]);
-const KINDS_LIMIT = 1_000;
+const KINDS_LIMIT = { count: 1_000, length: 100 };
 const GAPS_LIMIT = 16_384;
 
 export class ElectionTimers {
@@ -204,12 +204,13 @@ export class ElectionTimers {
   }
 
   #kindOf(details: string): string | null {
+    if (details.length > KINDS_LIMIT.length) return null;
     const known = this.#kinds.get(details);
     if (known !== undefined) return known;
 
     const usual = usualKindOf(details) ?? "";
     const kind = TIMER_CALLS.has(requestKindOf(usual)) ? usual : null;
-    if (this.#kinds.size >= KINDS_LIMIT) this.#kinds.clear();
+    if (this.#kinds.size >= KINDS_LIMIT.count) this.#kinds.clear();
     this.#kinds.set(details, kind);
     return kind;
   }
