@@ -32,8 +32,8 @@ test("a write to a leader that is cut off alone shows and names the cut", () => 
       "host-4 appends write J as entry 22. It is not committed yet. host-4 is cut off. [host-4]",
       "host-2 wins term 34 without it. Only committed entries are sure to survive an election. [host-4]",
       "host-2 commits write U as entry 22. Entry 22 of term 32 can never be committed now. [host-4]",
-      "host-4 sends its entry to the followers. Any tries while host-4 was cut off went unseen. [] host-4>host-3,host-4>host-1,host-4>host-2,host-4>host-5",
-      "host-4 gets through, and is refused. host-3 is in a newer term. [] host-4>host-3,host-3>host-4",
+      "The cut has healed. host-4 still acts as leader, and sends its entry. [] host-4>host-3,host-4>host-1,host-4>host-2,host-4>host-5",
+      "host-4 is refused, and must step down. host-3 is in a newer term. [] host-4>host-3,host-3>host-4",
       "The write is lost: host-2’s entry 22 overwrites it. It was seen on one of five, and never committed. [] host-2>host-4",
     ]
   `);
@@ -46,7 +46,7 @@ test("calls from after the healing are not drawn in an earlier step", () => {
       "It reaches host-5: two of five. No other copy is seen, and that is not a majority. [host-5,host-3] host-3>host-5,host-5>host-3",
       "host-1 wins term 60 without it. Only committed entries are sure to survive an election. [host-5,host-3]",
       "host-1 commits write J as entry 26. Entry 26 of term 58 can never be committed now. [host-5,host-3]",
-      "host-3 gets through, and is refused. host-2 is in a newer term. [] host-3>host-2,host-2>host-3",
+      "The cut has healed. host-3 is refused, and must step down. host-2 is in a newer term. [] host-3>host-2,host-2>host-3",
       "The write is lost: host-1’s entry 26 overwrites it. It was seen on two of five, and never committed. [] host-1>host-3",
     ]
   `);

@@ -86,7 +86,7 @@ test("a write behind a cut is open, then doomed, then overwritten", () => {
     "aaass It reaches host-1: two of five. No other copy is seen, and that is not a majority.",
     "aaass host-2 wins term 5 without it. Only committed entries are sure to survive an election.",
     "Xssxx host-2 commits another entry 47. Entry 47 of term 3 can never be committed now.",
-    "XXXss host-5 gets through, and is refused. host-3 is in a newer term.",
+    "XXXss The cut has healed. host-5 is refused, and must step down. host-3 is in a newer term.",
     "XXXXX The write is lost: host-2’s entry 47 overwrites it. " +
       "It was seen on two of five, and never committed.",
   ]);

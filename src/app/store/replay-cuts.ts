@@ -49,7 +49,11 @@ function inferredSplit(
 }
 
 /** Whether the step shows that a message got from one of these groups of members to another. */
-function isCrossed(groups: readonly (readonly string[])[], step: ReplayStep): boolean {
+function isCrossed(
+  groups: readonly (readonly string[])[],
+  step: ReplayStep,
+  { steps }: Replay,
+): boolean {
   const groupOf = (uuid: string): number => groups.findIndex((group) => group.includes(uuid));
   // Many sources report a request whether or not it arrives.
   const reportsLosses = step.cluster.origin?.cuts !== undefined;
@@ -61,11 +65,19 @@ function isCrossed(groups: readonly (readonly string[])[], step: ReplayStep): bo
     return by?.at === step.at ? { source: by.uuid, target, isLost: false, isReply: true } : [];
   });
 
-  return [...step.messages, ...deposals].some(({ source, target, isLost, isReply }) => {
-    const ends = [groupOf(source), groupOf(target)];
-    const hasArrived = !isLost && (isReply || reportsLosses || hasEffect);
-    return hasArrived && !ends.includes(-1) && ends[0] !== ends[1];
-  });
+  // A refusal proves that its call arrived, even if a later step tells it.
+  const refusals = steps
+    .filter(({ write }) => write?.phase === "refused")
+    .filter(({ requests }) => step.messages.some(({ record }) => record === requests[0]?.record))
+    .flatMap(({ messages }) => messages);
+
+  return [...step.messages, ...deposals, ...refusals].some(
+    ({ source, target, isLost, isReply }) => {
+      const ends = [groupOf(source), groupOf(target)];
+      const hasArrived = !isLost && (isReply || reportsLosses || hasEffect);
+      return hasArrived && !ends.includes(-1) && ends[0] !== ends[1];
+    },
+  );
 }
 
 /** Whether the cards put the silence between these sides down to single links. */
@@ -93,10 +105,10 @@ const cutsOfStep = memoizeWeak(
     const links = (session.findings?.detectors.reportedCuts.findings ?? [])
       .filter(lastsAt(at))
       .flatMap((finding) => finding.links ?? [])
-      .filter(({ from, to }) => !isCrossed([[from], [to]], step))
+      .filter(({ from, to }) => !isCrossed([[from], [to]], step, replay))
       .map(({ from, to }): NodePair => [from, to]);
 
-    return { split: isCrossed(sides, step) ? undefined : split, links };
+    return { split: isCrossed(sides, step, replay) ? undefined : split, links };
   },
 );
 

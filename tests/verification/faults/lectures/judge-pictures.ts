@@ -12,6 +12,7 @@ import { stoppedArrows } from "./drawn-step.ts";
 import { between, hasSides, momentsIn } from "./judge-claims.ts";
 import type { PlayedLecture } from "./play.ts";
 import type { ViewedPage } from "./surfaces.ts";
+import { type TrueMoment, isLinked } from "./true-past.ts";
 
 /** Empty if no cut is drawn. */
 type Sides = readonly (readonly string[])[];
@@ -28,6 +29,7 @@ export interface StepPicture {
   readonly until: number;
   readonly sides: Sides;
   readonly arrows: readonly Arrow[];
+  readonly tellsHealing?: boolean | undefined;
 }
 
 export class PictureJudge {
@@ -67,6 +69,10 @@ export class PictureJudge {
     const around = momentsIn(truth, from - delayMs, until + delayMs);
     if (sides.length > 0 && !around.some((moment) => hasSides(moment, sides, false))) {
       yield `there was no cut ${sides.join(" | ")}`;
+    }
+
+    if (picture.tellsHealing && !around.some(isWhole)) {
+      yield "the cut had not healed";
     }
 
     if (this.#hidesLiveCut(picture)) yield "the live graph's cut is missing";
@@ -114,6 +120,7 @@ export class PictureJudge {
       from: Math.min(...times),
       until: Math.max(...times),
       sides,
+      tellsHealing: step.write?.tellsHealing,
       arrows: messages.map(({ source, target, isReply, isLost, record }) => ({
         source,
         target,
@@ -123,6 +130,11 @@ export class PictureJudge {
       })),
     };
   }
+}
+
+/** A member that was removed and stopped stays cut off for good. */
+function isWhole(moment: TrueMoment): boolean {
+  return moment.running.every((a) => moment.running.every((b) => isLinked(moment, a, b)));
 }
 
 function timesOf({ at, write, parts = [] }: ReplayStep): readonly number[] {

@@ -44,7 +44,14 @@ import type { ReplayStep, WriteReplay } from "../election-replay/index.ts";
 import { type WonElection, withElections } from "./write-elections.ts";
 import { messagesOfWrite, withLateLosses } from "./write-messages.ts";
 import { WriteState } from "./write-state.ts";
-import { PAUSE_MS, type WriteDraft, draftWrite, isSeenAfterwards, latest } from "./write-steps.ts";
+import {
+  PAUSE_MS,
+  type WriteDraft,
+  draftWrite,
+  isSeenAfterwards,
+  latest,
+  sendsRefusedCall,
+} from "./write-steps.ts";
 import { WriteWording } from "./write-text.ts";
 
 interface WriteSource {
@@ -79,6 +86,9 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   const { appended } = facts;
   const split = appended && source.splitAt?.(clusterAt(appended.at), appended.at);
   const wording = new WriteWording(state, nameOf, source.isSkipped, split);
+  const healing = hasHealed(split, facts, (at) => source.splitAt?.(clusterAt(at), at))
+    ? drafts.find((draft) => draft.phase === "refused" || sendsRefusedCall(draft, facts))
+    : undefined;
   let until = start;
 
   const steps = drafts.map((draft): ReplayStep => {
@@ -91,10 +101,8 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
     const isAfterwards = isSeenAfterwards(draft, facts);
     state.apply(draft, history.logsAt(isAfterwards ? until.at : until));
 
-    const { caption = wording.plainCaption(), ...words } = wording[phase](
-      draft,
-      draft === drafts.at(-1),
-    );
+    const { caption = wording.plainCaption(), ...words } =
+      draft === healing ? wording.healed(draft) : wording[phase](draft, draft === drafts.at(-1));
 
     const term = (phase === "replaced" && facts.lost?.to.term) || entry.term;
     const winners = phase === "elected" ? acts : [];
@@ -121,6 +129,7 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
         rival: state.rival,
         author: state.author,
         won: phase === "elected" ? state.won : undefined,
+        tellsHealing: draft === healing,
         since: (acts[0] ?? moment).at,
         until: until.at,
         logs: state.logs,
@@ -129,7 +138,10 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
       },
       at: moment.at,
       offset: timeOf(moment) - timeOf(start),
-      cluster: clusterAt(until.at, phase === "overwritten" || phase === "stored" ? acts : []),
+      cluster: clusterAt(until.at, {
+        accepting: phase === "overwritten" || phase === "stored" ? acts : [],
+        isBeforeRefusal: sendsRefusedCall(draft, facts),
+      }),
       changes: winners.map(({ member }) => ({ node: member, status: "leader", text: "wins" })),
       tallies: state.tallies,
       ...messagesOfWrite(draft, facts, eventLog),
@@ -145,6 +157,19 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
     isTimedAsReceived: !isStamped,
     notes: facts.appended ? [] : ["The source did not show how this entry was appended."],
   };
+}
+
+/** Whether the refusal came from across the `split` of the append, and no split was left after it. */
+function hasHealed(
+  split: Split | undefined,
+  { leader = "", refused }: WriteFacts,
+  splitAt: (at: Instant) => Split | undefined,
+): boolean {
+  if (split === undefined || split.isInferred || refused === undefined) return false;
+  const sides = split.sides.filter(
+    ({ members }) => members.includes(leader) || members.includes(refused.member),
+  );
+  return sides.length === 2 && splitAt(instant(refused.at + LATE_REPORT_MS)) === undefined;
 }
 
 /**
@@ -189,12 +214,20 @@ function isCommittedInOwnTerm(
   return seenIn === undefined ? committed.member === leader : seenIn <= term;
 }
 
+/** Where a step's order differs from that of the reports. */
+interface StepRoles {
+  /** The members that accept a leader's entries in this step. */
+  readonly accepting?: readonly MemberStep[];
+  /** The refusal that deposes the entry's leader is still to be told. */
+  readonly isBeforeRefusal?: boolean;
+}
+
 /**
  * Returns a function that gives the members' roles and terms at any instant of the write. It starts
  * from the present cluster, and undoes the later changes.
  */
 function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
-  const { request, appended, sends, stored, committed, lost } = facts;
+  const { leader, request, appended, sends, stored, committed, lost, refused } = facts;
   const moments = [request, appended, sends[0], stored[0], committed, lost];
   const first = eventLog.seqAt(instant(Math.min(...moments.map((each) => each?.at ?? Infinity))));
   const changes: ClusterChange[] = [];
@@ -204,9 +237,14 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
     if (note?.type === "change") changes.push(note.change);
   }
 
-  return (at: Instant, accepting: readonly MemberStep[] = []): Cluster => {
+  return (at: Instant, { accepting = [], isBeforeRefusal }: StepRoles = {}): Cluster => {
     const nodes = new Map(cluster.nodes);
-    for (const { before, after } of changes.filter((change) => change.at > at)) {
+    const leaderUntil = isBeforeRefusal && refused ? refused.at : Infinity;
+    const untold = changes.filter(
+      (change) => change.at > at || (change.after?.uuid === leader && change.at >= leaderUntil),
+    );
+
+    for (const { before, after } of untold) {
       if (before) {
         nodes.set(before.uuid, { ...before, isStale: false });
       } else if (after) {

@@ -187,6 +187,11 @@ export function isSeenAfterwards(
   return overwritten.some(({ at, call }) => at === lost.at && call === undefined);
 }
 
+/** Whether a step sends the call that its leader is then refused for. So that call has arrived. */
+export function sendsRefusedCall({ phase, acts }: WriteDraft, { refused }: WriteFacts): boolean {
+  return phase === "sent" && acts.some(({ call }) => call && call.order === refused?.call?.order);
+}
+
 /** The copies that the followers were seen to make. */
 export function copiesOf(facts: WriteFacts): readonly MemberStep[] {
   const initial = initialCopies(facts);

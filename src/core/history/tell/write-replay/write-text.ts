@@ -26,7 +26,7 @@ import type { Split } from "../../../stream/splits/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { WriteView } from "../election-replay/index.ts";
 import type { WriteState } from "./write-state.ts";
-import { PAUSE_MS, type WriteDraft } from "./write-steps.ts";
+import type { WriteDraft } from "./write-steps.ts";
 
 interface StepWords extends Sentence {
   readonly label: string;
@@ -115,16 +115,10 @@ export class WriteWording implements Record<
     const lost = acts.filter(({ call }) => call?.isDropped);
     const isAllLost = lost.length > 1 && lost.length === acts.length;
     const missed = isAllLost ? "any of them" : this.#names({ acts: lost });
-    const isLate = draft.moment.at - (this.#facts.appended?.at ?? Infinity) > PAUSE_MS;
-
-    const unseen =
-      this.#cutOff && isLate
-        ? `Any tries while ${this.#leader} was ${this.#cutOff} went unseen.`
-        : "";
 
     return plain(
       `${sender} sends ${sender === this.#leader ? "its" : "the"} entry to ${this.#areAllFollowers(draft) ? "the followers" : this.#names(draft)}`,
-      lost.length > 0 ? `It doesn't get through to ${missed}.` : unseen,
+      lost.length > 0 ? `It doesn't get through to ${missed}.` : "",
       this.#needed(),
     );
   }
@@ -254,9 +248,20 @@ export class WriteWording implements Record<
 
   refused(draft: WriteDraft): StepWords {
     return plain(
-      `${this.#leader} gets through, and is refused`,
+      `${this.#leader} is refused, and must step down`,
       `${this.#names(draft)} is in a newer term.`,
     );
+  }
+
+  /** Words the first step whose messages cross the former cut: the sending, or else the refusal. */
+  healed(draft: WriteDraft): StepWords {
+    const label = "The cut has healed";
+    if (draft.phase === "sent") {
+      return plain(label, `${this.#leader} still acts as leader, and sends its entry.`);
+    }
+
+    const { headline, explanation } = this.refused(draft);
+    return plain(label, `${headline} ${explanation}`);
   }
 
   overwritten(draft: WriteDraft, isLast: boolean): StepWords {

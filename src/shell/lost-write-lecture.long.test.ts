@@ -1,0 +1,34 @@
+/** What the page shows of a cut-off leader's write, in a lecture on five real pfsd daemons. */
+import { expect, it } from "vitest";
+import { watchRun } from "../../tests/support/app/exporter-runs.ts";
+import { writeReplayOf } from "../app/slow-motion/writes.ts";
+import { cutsInSlowMotion } from "../app/store/replay-cuts.ts";
+import { requireValue } from "../core/base/index.ts";
+
+const LECTURE = "../lectures/pfsd-lost-write";
+
+// The clicker opens the replay as soon as the write is overwritten.
+const { live } = watchRun(LECTURE, "08:20:50.6");
+const replay = requireValue(writeReplayOf(live, { index: 11, term: 3 }), "a replay");
+
+/** The members' roles and terms in a step, from host-1 to host-5. */
+function rolesIn(step: number): string {
+  return [...(replay.steps[step]?.cluster.nodes.values() ?? [])]
+    .toSorted((a, b) => a.commonName.localeCompare(b.commonName))
+    .map(({ role, raft }) => `${role} ${raft?.term}`)
+    .join(", ");
+}
+
+it("heals the cut first, and deposes the old leader with the refusal", () => {
+  const told = replay.steps.map(({ label }, step) => [
+    label,
+    cutsInSlowMotion({ replay, step }, live)?.split !== undefined,
+    rolesIn(step).split(", ")[1],
+  ]);
+
+  expect(told.slice(2, 5)).toEqual([
+    ["host-1 commits write G as entry 11", true, "leader 3"],
+    ["The cut has healed", false, "leader 3"],
+    ["host-2 is refused, and must step down", false, "follower 3"],
+  ]);
+});
