@@ -32,3 +32,8 @@ it("heals the cut first, and deposes the old leader with the refusal", () => {
     ["host-2 is refused, and must step down", false, "follower 3"],
   ]);
 });
+
+it("shows the winner with its voters", () => {
+  expect(replay.steps[1]?.label).toBe("host-1 wins term 5 without it");
+  expect(rolesIn(1)).toBe("leader 5, leader 3, follower 5, follower 5, follower 5");
+});

@@ -140,6 +140,7 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
       offset: timeOf(moment) - timeOf(start),
       cluster: clusterAt(until.at, {
         accepting: phase === "overwritten" || phase === "stored" ? acts : [],
+        wonTerm: state.won?.term,
         isBeforeRefusal: sendsRefusedCall(draft, facts),
       }),
       changes: winners.map(({ member }) => ({ node: member, status: "leader", text: "wins" })),
@@ -218,6 +219,8 @@ function isCommittedInOwnTerm(
 interface StepRoles {
   /** The members that accept a leader's entries in this step. */
   readonly accepting?: readonly MemberStep[];
+  /** The term of the last election that was told. */
+  readonly wonTerm?: number | undefined;
   /** The refusal that deposes the entry's leader is still to be told. */
   readonly isBeforeRefusal?: boolean;
 }
@@ -237,7 +240,7 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
     if (note?.type === "change") changes.push(note.change);
   }
 
-  return (at: Instant, { accepting = [], isBeforeRefusal }: StepRoles = {}): Cluster => {
+  return (at: Instant, { accepting = [], wonTerm, isBeforeRefusal }: StepRoles = {}): Cluster => {
     const nodes = new Map(cluster.nodes);
     const leaderUntil = isBeforeRefusal && refused ? refused.at : Infinity;
     const untold = changes.filter(
@@ -261,6 +264,16 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
       );
       if (next?.after && next.at <= at + LATE_REPORT_MS && nodes.get(member)?.role !== "follower") {
         nodes.set(member, next.after);
+      }
+    }
+
+    // A winner's voters report its term a moment after the win. The entry's own leader learns of
+    // that term in a step of its own.
+    for (const { before, after, at: reportedAt } of untold) {
+      if (after?.role !== "follower" || after.uuid === leader || wonTerm === undefined) continue;
+      const joins = before?.role !== "follower" || before.raft?.term !== wonTerm;
+      if (joins && after.raft?.term === wonTerm && reportedAt <= at + LATE_REPORT_MS) {
+        nodes.set(after.uuid, after);
       }
     }
 
