@@ -1,7 +1,9 @@
 /** What the page shows of a cut-off leader's write, in a lecture on five real pfsd daemons. */
 import { expect, it } from "vitest";
 import { watchRun } from "../../tests/support/app/exporter-runs.ts";
+import { logInView } from "../app/replicated-log/log-in-view.ts";
 import { writeReplayOf } from "../app/slow-motion/writes.ts";
+import type { AppState } from "../app/store/index.ts";
 import { cutsInSlowMotion } from "../app/store/replay-cuts.ts";
 import { requireValue } from "../core/base/index.ts";
 
@@ -36,4 +38,19 @@ it("heals the cut first, and deposes the old leader with the refusal", () => {
 it("shows the winner with its voters", () => {
   expect(replay.steps[1]?.label).toBe("host-1 wins term 5 without it");
   expect(rolesIn(1)).toBe("leader 5, leader 3, follower 5, follower 5, follower 5");
+});
+
+function cellsIn(state: AppState) {
+  const picture = logInView(state);
+  if (picture?.type !== "cells") throw new Error("The log has no cells.");
+  return picture;
+}
+
+it.each([
+  ["08:19:46", undefined],
+  ["08:19:48", 10],
+])("draws a restarted member's own commit index as it reports it at %s", (time, index) => {
+  const { cells = [] } = cellsIn(watchRun(LECTURE, time).store.getState()).rows[0] ?? {};
+  expect(cells.find(({ isCommitIndex }) => isCommitIndex)?.last).toBe(index);
+  expect(cells.findLast(({ state }) => state === "committed")?.last).toBe(10);
 });

@@ -30,6 +30,8 @@ export interface MemberLog {
   readonly isOld?: true;
   /** The member's own commit index, which may trail the others' and may fall at a restart. */
   readonly commitIndex: number | undefined;
+  /** The commit index that it reports after a restart, if it has applied more than that. */
+  readonly resetCommitIndex?: number;
   /**
    * The terms under which the member stores its entries, if they may differ from `runs`, as in
    * pfsd.

@@ -1,7 +1,7 @@
 /** What is known of one member's log, and how new entries extend or overwrite it. */
 import type { Instant } from "../../../base/index.ts";
 import { type CallFact, type ReportFact, wholeNumber } from "../../../stream/journal/index.ts";
-import type { ExporterHabits } from "../../../stream/protocol/index.ts";
+import { type ExporterHabits, committedIn } from "../../../stream/protocol/index.ts";
 import {
   type MemberLog,
   overlay,
@@ -52,11 +52,18 @@ export class RebuiltMember {
     const isComing =
       incoming && incoming.last > lastIndex && now < incoming.at + incoming.latencyMs;
 
+    const own = wholeNumber(report?.raft.commitIndex);
+    const isReset =
+      own !== undefined &&
+      own < (committedIn(report?.raft, habits) ?? 0) &&
+      (this.proof?.at ?? -Infinity) < (report?.at ?? 0);
+
     return {
       ...(this.isOld && { isOld: true, isPartial: true }),
       runs,
       lastIndex,
       commitIndex,
+      ...(isReset && { resetCommitIndex: own }),
       overwritten,
       ...(habits.relabelsEntries && { labels }),
       ...(snapshotIndex > 0 && { snapshotIndex }),
