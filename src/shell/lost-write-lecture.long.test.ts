@@ -54,3 +54,20 @@ it.each([
   expect(cells.find(({ isCommitIndex }) => isCommitIndex)?.last).toBe(index);
   expect(cells.findLast(({ state }) => state === "committed")?.last).toBe(10);
 });
+
+it("keeps the live log's columns, rows and cut in a write's replay", () => {
+  const page = watchRun(LECTURE, "08:20:30");
+  const state = page.store.getState();
+  const rival = requireValue(writeReplayOf(page.live, { index: 11, term: 5 }), "a replay");
+  const replayed = rival.steps.map((_, step) => ({
+    ...state,
+    slowMotion: { replay: rival, step, isPlaying: false },
+  }));
+
+  for (const { columns, rows } of [state, ...replayed].map(cellsIn)) {
+    expect(columns.map(({ last }) => last)).toEqual([9, 10, 11, 12, 13, 14]);
+    expect(rows.map(({ name, isAfterCut }) => (isAfterCut ? `| ${name}` : name)).join(" ")).toBe(
+      "host-1 host-3 host-4 host-5 | host-2",
+    );
+  }
+});

@@ -23,8 +23,7 @@ export function logInView(state: AppState): LogInView | undefined {
   const step = slowMotion?.replay.steps[slowMotion.step];
   const context = {
     cluster: step?.cluster ?? state.cluster,
-    // A write's replay doesn't group the rows by side, so that each member keeps its row.
-    split: step?.write ? undefined : splitInView(state),
+    split: splitInView(state),
     requests: requestsOf(reportsInView(state)),
     isLastKnown: step === undefined && (state.isLastKnown || state.greyed),
   };

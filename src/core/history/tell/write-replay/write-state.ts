@@ -65,8 +65,8 @@ export class WriteState {
         ? overlay(reported.committed, [{ first: index, last: index, term }])
         : within(reported.committed, 1, committed ? index - 1 : Infinity);
 
-    const logs = wasAlreadyCommitted(this.facts) ? reported : { members, committed: known };
-    this.logs = { ...logs, names: this.#namesWith(reported) };
+    const logs = wasAlreadyCommitted(this.facts) ? {} : { members, committed: known };
+    this.logs = { ...reported, ...logs, names: this.#namesWith(reported) };
   }
 
   /**
