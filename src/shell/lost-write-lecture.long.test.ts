@@ -1,6 +1,7 @@
 /** What the page shows of a cut-off leader's write, in a lecture on five real pfsd daemons. */
 import { expect, it } from "vitest";
 import { watchRun } from "../../tests/support/app/exporter-runs.ts";
+import { readRecording } from "../../tests/support/app/told-sentences.ts";
 import { logInView } from "../app/replicated-log/log-in-view.ts";
 import { writeReplayOf } from "../app/slow-motion/writes.ts";
 import type { AppState } from "../app/store/index.ts";
@@ -70,4 +71,14 @@ it("keeps the live log's columns, rows and cut in a write's replay", () => {
       "host-1 host-3 host-4 host-5 | host-2",
     );
   }
+});
+
+// This exporter doesn't say what a cut-off leader's entry is, so that write has no letter yet.
+it("tells both writes while the cut lasts", () => {
+  const sentences = readRecording(LECTURE, "08:20:30").told.map(({ text }) => text);
+  expect([...new Set(sentences.filter((text) => /entry 11|write G/.test(text)))]).toEqual([
+    "The cluster has split: host-2 reaches nobody, and a majority takes 3. host-2 can't commit entry 11.",
+    "The cluster has split: host-2 reaches nobody, and a majority takes 3. host-2 took entry 11, but can't commit it.",
+    "The cluster has split. host-1 has committed write G. host-2 can't commit entry 11.",
+  ]);
 });

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"reflect"
 	"strings"
 )
 
@@ -80,6 +81,25 @@ func sanitizeEntries(value interface{}) []Entry {
 		}
 		return entry
 	})
+}
+
+// areSanitized tells whether the entries of a peer's state may be passed on as they are.
+func areSanitized(entries []Entry) bool {
+	return len(entries) == 0 || reflect.DeepEqual(entries, sanitizeEntries(entries))
+}
+
+// uncommittedEntries reads Facts.LastEntries. What a member has applied is committed, even if it
+// has restarted since.
+func uncommittedEntries(facts Facts, entryAt func(uint64) (Entry, bool)) []Entry {
+	var entries []Entry
+	for index := facts.LastLogIndex; index > facts.CommitIndex && index > facts.LastApplied; index-- {
+		entry, ok := entryAt(index)
+		if !ok || len(entries) == maxEntries {
+			break
+		}
+		entries = append([]Entry{entry}, entries...)
+	}
+	return sanitizeEntries(entries)
 }
 
 // logTerms reads Facts.LogTerms, and remembers it while the log's end stays the same.

@@ -24,3 +24,17 @@ func TestLogTerms(t *testing.T) {
 	expect(t, read(32, 31, 4), "")
 	expect(t, read(1, 31, 9), "")
 }
+
+func TestUncommittedEntries(t *testing.T) {
+	read := func(facts Facts) []Entry {
+		return uncommittedEntries(facts, func(index uint64) (Entry, bool) { return Entry{index, 3, WriteEntry, ""}, true })
+	}
+	expect(t, read(Facts{LastLogIndex: 12, CommitIndex: 10}), []Entry{{11, 3, WriteEntry, ""}, {12, 3, WriteEntry, ""}})
+	expect(t, len(read(Facts{LastLogIndex: 12, LastApplied: 12})), 0)
+	expect(t, read(Facts{LastLogIndex: 100})[0].Index, uint64(85))
+
+	state := State{Role: Leader, Facts: Facts{LastEntries: read(Facts{LastLogIndex: 1})}}
+	expect(t, state.isValid(), true)
+	state.Facts.LastEntries[0].Kind = "diary"
+	expect(t, state.isValid(), false)
+}

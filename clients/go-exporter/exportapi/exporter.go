@@ -56,6 +56,8 @@ type Facts struct {
 	LastLogTerm  uint64 `json:"lastLogTerm"`
 	// LogTerms is set by the exporter. "41:3 47:5" means term 3 from index 41, and term 5 from 47.
 	LogTerms string `json:"logTerms,omitempty"`
+	// LastEntries is set by the exporter: a leader's entries that are not committed yet.
+	LastEntries []Entry `json:"lastEntries,omitempty"`
 	// SnapshotIndex is the last entry that its snapshot holds, or 0 if it has none.
 	SnapshotIndex uint64 `json:"snapshotIndex,omitempty"`
 	// How soon and how late a follower stands for election after its last contact; 0 if unknown.
@@ -88,6 +90,9 @@ type Node struct {
 	Follow func(ctx context.Context, peer Member, receive func([]byte)) error
 	// TermAt reads an entry's term from the log, in State's goroutine. It may be nil.
 	TermAt func(index uint64) (term uint64, ok bool)
+	// EntryAt describes an entry of the log, in State's goroutine. It may be nil. It is of use where
+	// calls are reported by their receivers, so that none shows the entries of a cut-off leader.
+	EntryAt func(index uint64) (entry Entry, ok bool)
 	// VerifyLeader returns once the loop that takes a leader's writes has answered. It may be nil.
 	VerifyLeader func()
 	// CallLeader calls that member the way a forwarded write would, but changes nothing. It is nil

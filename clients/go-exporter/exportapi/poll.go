@@ -40,6 +40,9 @@ func (e *Exporter) pollState() {
 			if hasAudience && e.node.TermAt != nil && state.Role != Inactive {
 				state.Facts.LogTerms = terms.read(state.Facts, e.node.TermAt)
 			}
+			if hasAudience && e.node.EntryAt != nil && state.Role == Leader {
+				state.Facts.LastEntries = uncommittedEntries(state.Facts, e.node.EntryAt)
+			}
 			select {
 			case e.own <- observation{At: now, State: &state, contactAt: state.LastContact.Sub(e.began)}:
 				e.tickNow.send()

@@ -99,7 +99,8 @@ func (s *State) isValid() bool {
 			return false
 		}
 	}
-	return len(s.Members) <= maxMembers && s.Role != "" && areShort(s.Role, s.Facts.VotedFor) && isLogTerms(s.Facts.LogTerms)
+	isLogValid := isLogTerms(s.Facts.LogTerms) && areSanitized(s.Facts.LastEntries)
+	return len(s.Members) <= maxMembers && s.Role != "" && areShort(s.Role, s.Facts.VotedFor) && isLogValid
 }
 
 func areShort(texts ...string) bool {

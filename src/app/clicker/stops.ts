@@ -13,7 +13,7 @@ import { type Election, wasWatched } from "../../core/history/explain/index.ts";
 import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import type { EntryId, TermRun, WriteFacts } from "../../core/stream/replicated-log/index.ts";
 import { isClientWrite, replayOf, sessionElections } from "../slow-motion/index.ts";
-import { type Session, sessionHistory } from "../store/index.ts";
+import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 
 /** `at` is when the outcome showed. */
@@ -119,12 +119,5 @@ function clientWritesIn(session: Session, run: TermRun, from: number): readonly 
 
   return Array.from({ length }, (_, n) => history.write({ index: first + n, term }))
     .filter((facts) => facts !== undefined)
-    .filter((facts) => isClientWrite(facts, run) || isTooLateForNoOp(session, facts));
-}
-
-/** A leader appends its no-op as it wins, so a later entry of an unknown kind is a write. */
-function isTooLateForNoOp(session: Session, { kind, term, appended }: WriteFacts): boolean {
-  if (kind !== undefined || appended === undefined) return false;
-  const won = sessionHistory(session).leaderships.find((each) => each.term === term);
-  return won !== undefined && appended.at - won.begin > LATE_REPORT_MS;
+    .filter((facts) => isClientWrite(session, facts, run));
 }

@@ -9,7 +9,7 @@ export {
 } from "./WatchButton.tsx";
 export { followReplayLinks, sharedReplayParameters, whenRead } from "./replay-links.ts";
 export { findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
-export { findUncommittedWrite, isClientWrite } from "./uncommitted-write.ts";
+export { type UncommittedWrite, findUncommittedWrite, isClientWrite } from "./uncommitted-write.ts";
 export {
   leaveSlowMotion,
   replayOf,

@@ -1,23 +1,44 @@
 /** Finds a write that a leader has accepted during a split, and can't commit without a majority. */
 import type { Instant } from "../../core/base/index.ts";
 import type { ClusterNode } from "../../core/stream/cluster/index.ts";
-import type { EntryId, TermRun, WriteFacts } from "../../core/stream/replicated-log/index.ts";
+import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
+import {
+  type EntryId,
+  type TermRun,
+  type WriteFacts,
+  letterOf,
+  nameIn,
+  termInRuns,
+} from "../../core/stream/replicated-log/index.ts";
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
-import type { Session } from "../store/index.ts";
+import { type Session, sessionHistory } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 
-interface UncommittedWrite {
+export interface UncommittedWrite {
   readonly entry: EntryId;
-  /** The leader on the majority's side has accepted a write too. */
-  readonly hasRival: boolean;
+  /** Such as "write W", or else "entry 11". */
+  readonly name: string;
+  /** The first write that the leader on the majority's side has accepted. */
+  readonly rival?: {
+    readonly entry: EntryId;
+    readonly name: string;
+    readonly isCommitted: boolean;
+  };
 }
 
-/** If the source doesn't say what an entry is, only the first of its term's run may be a no-op. */
+/**
+ * If the source doesn't say what an entry is, it counts as a write unless it may be a no-op. A
+ * leader appends that as it wins, and as the first of its term's run.
+ */
 export function isClientWrite(
-  { index, kind, request }: EntryId & Partial<WriteFacts>,
+  session: Session,
+  { index, term, kind, request, appended }: EntryId & Partial<WriteFacts>,
   run: TermRun,
 ): boolean {
-  return kind ? kind === "write" : request !== undefined || index > run.first;
+  if (kind !== undefined) return kind === "write";
+  if (request !== undefined || index > run.first) return true;
+  const won = sessionHistory(session).leaderships.find((each) => each.term === term);
+  return won !== undefined && appended !== undefined && appended.at - won.begin > LATE_REPORT_MS;
 }
 
 /** Finds the first uncommitted write of the leader on the side without a majority. */
@@ -29,7 +50,8 @@ export function findUncommittedWrite(
   if (minorityLeader === undefined || !session.journal.logTape.hasIndexes) return undefined;
 
   const history = replicatedLogOf(session);
-  const { members, committed } = history.logsAt(now);
+  const logs = history.logsAt(now);
+  const { members, committed } = logs;
 
   /** The first client's write that this leader has added in its own term, from index `from` on. */
   const findFirstWrite = ({ uuid, raft }: ClusterNode, from: number): EntryId | undefined => {
@@ -42,7 +64,8 @@ export function findUncommittedWrite(
     return [first, first + 1]
       .map((index) => ({ index, term: run.term }))
       .find(
-        (entry) => entry.index <= run.last && isClientWrite(history.write(entry) ?? entry, run),
+        (entry) =>
+          entry.index <= run.last && isClientWrite(session, history.write(entry) ?? entry, run),
       );
   };
 
@@ -53,5 +76,13 @@ export function findUncommittedWrite(
   const entry = findFirstWrite(minorityLeader, commitIndex + 1);
   if (entry === undefined) return undefined;
 
-  return { entry, hasRival: working !== undefined && findFirstWrite(working, 1) !== undefined };
+  const named = (write: EntryId) => {
+    const letter = letterOf(write, nameIn(logs, write));
+    return { entry: write, name: letter ? `write ${letter}` : `entry ${write.index}` };
+  };
+
+  const rival = working && findFirstWrite(working, 1);
+  if (rival === undefined) return named(entry);
+  const isCommitted = termInRuns(committed, rival.index) === rival.term;
+  return { ...named(entry), rival: { ...named(rival), isCommitted } };
 }

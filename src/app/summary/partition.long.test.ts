@@ -51,12 +51,13 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
 }
 
 const REFUSED = "Unlike in Raft, pfsd’s followers refuse to vote until they time out.";
+const RIVALS = "host-2 has committed entry 47. host-5 can't commit its own entry 47.";
 const SPLIT = "The cluster has split: host-5 reaches only host-1, and a majority takes 3.";
 
 it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%i", (first) => {
   const { between, cards } = watch("partition-a", first);
   expect(between("14:14", "14:18.6")).toEqual([
-    `no-writes | host-5 leads, but writes fail | ${SPLIT} host-5 can't commit. | 0 links`,
+    `no-writes | host-5 leads, but writes fail | ${SPLIT} host-5 can't commit entry 47. | 0 links`,
     `no-writes | host-5 leads, but writes fail | The cluster has split. ${REFUSED} | 0 links`,
   ]);
 
@@ -67,7 +68,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
   expect([...new Set(twoLeaders)]).toEqual(
     [
       `host-2 was elected …. The cluster has split. Only host-2 can commit.`,
-      "The cluster has split. Both leaders took writes, but only host-2 has a majority.",
+      `The cluster has split. ${RIVALS}`,
     ].map((news) => `degraded | Two leaders: host-2, host-5 | ${news} | 0 links`),
   );
 
@@ -95,10 +96,8 @@ it("keeps the sides while the far side's streams pause", () => {
 
 it("says that both leaders took writes, and after the repair that one was lost", () => {
   const { between } = watch("partition-a", 3);
-  expect(between("14:00", "14:20").join()).not.toMatch(/Both leaders|was lost/);
-  expect(between("14:23", "14:37")).toEqual([
-    expect.stringContaining("Both leaders took writes, but only host-2 has a majority."),
-  ]);
+  expect(between("14:00", "14:20").join()).not.toMatch(/Both leaders|has committed|was lost/);
+  expect(between("14:23", "14:37")).toEqual([expect.stringContaining(RIVALS)]);
   expect(between("14:45", "15:00")).toEqual([
     expect.stringContaining("Writes were lost: entries 47 and 48 of term 3 were never committed"),
   ]);

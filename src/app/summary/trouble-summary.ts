@@ -15,6 +15,7 @@ import {
   withCaveat,
 } from "./summary.text.ts";
 import { wordsOf } from "./wordings.ts";
+import { describeSplitWrites } from "./write-summary.ts";
 
 /**
  * The sentence about a network split. It is undefined if there is none, or if the source itself
@@ -30,14 +31,16 @@ export function describeSplit(
   if (isReported || split === undefined || session === undefined) return undefined;
 
   const claims = { split };
-  const { entry, hasRival } = findUncommittedWrite(session, at, split) ?? {};
-  if (entry && hasRival && split.working) {
-    const rest = text.bothTookWrites(shortLabel(cluster, split.working.uuid));
+  const write = findUncommittedWrite(session, at, split);
+  const entry = write?.entry;
+  const ofWrites = write && describeSplitWrites(write, split, cluster);
+  if (entry && write?.rival && split.working) {
+    const rest = ofWrites ?? text.bothTookWrites(shortLabel(cluster, split.working.uuid));
     return { lead: text.hasSplit, rest, entry, isAboutEntry: true, claims };
   }
 
   // Keep saying that the leader is cut off until the other side has elected its own.
-  const sentence = describeCutOffLeader(situation) ?? splitSentence(split, cluster);
+  const sentence = describeCutOffLeader(situation) ?? splitSentence(split, cluster, ofWrites);
   const isSuccessorDown = situation.cause?.type === "successor-down";
   const lead = isSuccessorDown ? `${line.cause} ${sentence.lead}` : sentence.lead;
   const gist = split.isInferred ? text.hasProbablySplit : text.hasSplit;

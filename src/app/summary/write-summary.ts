@@ -1,11 +1,14 @@
-/** Decides whether the summary tells an ordinary write. Any other news matters more. */
+/** What the summary tells of ordinary writes, and of those that leaders take during a split. */
 import type { Situation } from "../../core/stream/analysis/index.ts";
 import { requestsOf } from "../../core/stream/clients/index.ts";
+import type { Cluster } from "../../core/stream/cluster/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
+import type { SplitLeaders } from "../../core/stream/splits/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
-import { findLastWrite } from "../slow-motion/index.ts";
+import { type UncommittedWrite, findLastWrite } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { logInstant } from "../store/log-instant.ts";
+import { shortLabel } from "../ui/controls/index.ts";
 import type { LogSentence } from "./log-summary.ts";
 import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";
 import { findTurningPoints, hasProblemEnded } from "./recent-past.ts";
@@ -41,4 +44,24 @@ export function describeWrite(
   );
 
   return isOvertaken || hasRequest ? undefined : { news, newsAt, isOvertaken };
+}
+
+/**
+ * Names the write that a leader without a majority has taken, and its rival once that is committed.
+ * It is undefined while the rival is on its way, and for a demo.
+ */
+export function describeSplitWrites(
+  { name, rival }: UncommittedWrite,
+  { minorityLeader, working }: SplitLeaders,
+  cluster: Cluster,
+): string | undefined {
+  if (minorityLeader === undefined || originTraits(cluster.origin).isDemo) return undefined;
+  const taker = shortLabel(cluster, minorityLeader.uuid);
+  // Until the others have a leader, a longer sentence would keep their voting off the screen.
+  if (working === undefined) return `${taker} can't commit ${name}.`;
+  if (rival === undefined) return `${taker} took ${name}, but can't commit it.`;
+  if (!rival.isCommitted) return undefined;
+
+  const own = rival.name === name ? `its own ${name}` : name;
+  return `${shortLabel(cluster, working.uuid)} has committed ${rival.name}. ${taker} can't commit ${own}.`;
 }

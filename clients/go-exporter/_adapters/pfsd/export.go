@@ -54,7 +54,8 @@ func runExporter(exporter *exportapi.Exporter, flags *exportapi.Flags) {
 	options.Logf = func(format string, args ...interface{}) { log.Warn(fmt.Sprintf(format, args...)) }
 	self := exportapi.Member{ID: globals.ThisNode.UUID, Address: net.JoinHostPort(globals.ThisNode.IP, globals.ThisNode.Port)}
 	node := exportapi.Node{
-		System: "pfsd", Self: self, State: readRaftState, Follow: followReports, TermAt: readEntryTerm, CallLeader: callLeader,
+		System: "pfsd", Self: self, State: readRaftState, Follow: followReports, CallLeader: callLeader,
+		TermAt: readEntryTerm, EntryAt: readEntry,
 	}
 	if err := exporter.Start(node, options); err != nil {
 		log.Warn("The exporter can't listen, so this daemon can be watched only through its peers:", err)
@@ -98,12 +99,17 @@ func readRaftState() (state exportapi.State) {
 	return state
 }
 
-func readEntryTerm(index uint64) (uint64, bool) {
-	entry, err := globals.RaftNetworkServer.State.Log.GetLogEntry(index)
-	if err != nil {
-		return 0, false
+func readEntry(index uint64) (exportapi.Entry, bool) {
+	stored, err := globals.RaftNetworkServer.State.Log.GetLogEntry(index)
+	if err != nil || stored.Entry == nil {
+		return exportapi.Entry{}, false
 	}
-	return entry.Term, true
+	return exportapi.Entry{Index: index, Term: stored.Term, Kind: exportedKinds[stored.Entry.Type]}, true
+}
+
+func readEntryTerm(index uint64) (uint64, bool) {
+	entry, ok := readEntry(index)
+	return entry.Term, ok
 }
 
 func hookRaftService(exporter *exportapi.Exporter) {

@@ -8,10 +8,11 @@ import type { Split } from "./split.ts";
 export function splitSentence(
   split: Split,
   cluster: Cluster,
+  whoCommits = commitText(split, cluster),
 ): { readonly lead: string; readonly rest: string } {
   return {
     lead: "The cluster has split:",
-    rest: `${whoIsApart(split, cluster)}. ${commitText(split, cluster)}`.trim(),
+    rest: `${whoIsApart(split, cluster)}. ${whoCommits}`.trim(),
   };
 }
 

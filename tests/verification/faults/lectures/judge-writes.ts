@@ -1,10 +1,12 @@
 /** Holds the sentence about a write, and the cards of lost writes, against each entry's true story. */
 import { lostWriteCards } from "../../../../src/app/incidents/cards/lost-write-cards.ts";
-import { findLastWrite } from "../../../../src/app/slow-motion/index.ts";
+import { findLastWrite, findUncommittedWrite } from "../../../../src/app/slow-motion/index.ts";
 import type { Session } from "../../../../src/app/store/index.ts";
+import { toldSplitAt } from "../../../../src/app/store/replay-cuts.ts";
 import { replicatedLogOf } from "../../../../src/app/store/replicated-log.ts";
 import { instant } from "../../../../src/core/base/index.ts";
 import { type EntryId, commitMs } from "../../../../src/core/stream/replicated-log/index.ts";
+import { splitLeaders } from "../../../../src/core/stream/splits/index.ts";
 import type { WriteTruth } from "../../truth/judge-write-steps.ts";
 import { STEP_MS } from "../simulated-cluster.ts";
 import { WARM_UP_MS } from "../views/trace.ts";
@@ -33,6 +35,15 @@ export function writeClaims(session: Session, now: number): readonly WriteClaim[
       const facts = history.write(lost);
       return { ...lost, fate: "lost", leader: facts?.leader, rival: facts?.lost?.to };
     });
+
+  const { cluster } = session.journal.observer;
+  const told = toldSplitAt(session, cluster, at);
+  const split = told && splitLeaders(told, cluster);
+  const { rival } = (split && findUncommittedWrite(session, at, split)) ?? {};
+  if (rival?.isCommitted) {
+    const leader = split?.working?.uuid;
+    claims.push({ ...rival.entry, last: rival.entry.index, fate: "committed", at: now, leader });
+  }
 
   const { entry } = findLastWrite(session, at) ?? {};
   const facts = entry && history.write(entry);
