@@ -118,7 +118,7 @@ test("a clicker alone gives a lecture on five pfsd daemons", async ({
   await hall.expectLive(/host-3/);
 
   sendUntil("21:11:19");
-  await hall.walk("How entry 11 of term 15 was lost");
+  await hall.walk("How write J was lost");
   await hall.expectLive("lost");
 });
 

@@ -2,6 +2,8 @@
 import { expect, it } from "vitest";
 import { watchRun } from "../../tests/support/app/exporter-runs.ts";
 import { readRecording } from "../../tests/support/app/told-sentences.ts";
+import { calmSince } from "../app/incidents/cards/calm-since.ts";
+import { lostWriteCards } from "../app/incidents/cards/lost-write-cards.ts";
 import { logInView } from "../app/replicated-log/log-in-view.ts";
 import { writeReplayOf } from "../app/slow-motion/writes.ts";
 import type { AppState } from "../app/store/index.ts";
@@ -81,4 +83,13 @@ it("tells both writes while the cut lasts", () => {
     "The cluster has split: host-2 reaches nobody, and a majority takes 3. host-2 took entry 11, but can't commit it.",
     "The cluster has split. host-1 has committed write G. host-2 can't commit entry 11.",
   ]);
+});
+
+it("has a title that fits a phone", () => {
+  expect(replay.title).toBe("How write W was lost");
+});
+
+it("is calm only from the loss of the write on", () => {
+  const session = watchRun(LECTURE).live;
+  expect([calmSince(session)]).toEqual(lostWriteCards(session).map(({ at }) => at));
 });

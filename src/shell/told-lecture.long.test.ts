@@ -16,10 +16,10 @@ const cards = shownIn(page).cards.map(({ text }) => text);
 const history = replicatedLogOf(page.live);
 
 it("tells a write, and offers its entry", () => {
-  const write = told.find(({ text }) => text.includes("wrote"));
+  const write = told.find(({ text }) => text.includes("passed a write"));
   expect(findLastWrite(page.live, instant(write?.from ?? 0))).toMatchObject({
-    lead: "host-5 wrote entry 10 (V),",
-    rest: "committed in 16 ms.",
+    lead: "host-5 passed a write to host-4:",
+    rest: "entry 10 (V), committed in 16 ms.",
     entry: { index: 10, term: 3 },
   });
 });
@@ -107,6 +107,6 @@ it("claims no write, restart or reason that an exporter without extensions doesn
   expect(steps.some(({ messages }) => messages[0]?.vote === "refused")).toBe(true);
   expect(steps.flatMap(drawnRefusals)).toEqual([]);
   expect(plain.sentence()).toContain("a is back");
-  expect(plain.told.map(({ text }) => text).join()).not.toMatch(/wrote|committed|restart/);
+  expect(plain.told.map(({ text }) => text).join()).not.toMatch(/a write|committed|restart/);
   expect(lostWriteCards(plain.page.live)).toEqual([]);
 });

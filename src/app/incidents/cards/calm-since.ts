@@ -5,6 +5,7 @@ import { isHandover } from "../../../core/history/tell/cards/index.ts";
 import { kindOf } from "../../../core/history/detect/incidents/index.ts";
 import { assessHealth } from "../../../core/stream/analysis/index.ts";
 import { type Session, ongoingDoubt, sessionProblems, sessionHistory } from "../../store/index.ts";
+import { lostWriteCards } from "./lost-write-cards.ts";
 
 /**
  * Returns since when the cluster has had a leader and no problems. Undefined for a recording, and
@@ -36,7 +37,7 @@ export function calmSince(session: Session): Instant | undefined {
     }
   }
 
-  return instant(since);
+  return instant(Math.max(since, ...lostWriteCards(session).map(({ at }) => at)));
 }
 
 /**

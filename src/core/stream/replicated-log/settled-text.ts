@@ -9,8 +9,8 @@ type Name = EntryId & Partial<Pick<WriteFacts, "kind" | "label">>;
 const VALUE_LENGTH = 24;
 
 /**
- * Such as "b wrote entry 10 (K), committed in 16 ms." `facts` are those of the first entry. Only a
- * request shows on which member a write was made.
+ * Such as "b passed a write to a: entry 10 (K), committed in 16 ms." `facts` are those of the first
+ * entry. Only a request shows on which member a write was made.
  */
 export function describeCommit(
   { index, last }: SettledWrites,
@@ -24,13 +24,14 @@ export function describeCommit(
   const { request, leader } = facts;
   const entry = entryWithValue(facts);
   const ms = commitMs(facts);
-  const taker = leader === undefined ? "The leader" : nameOf(leader);
-  return {
-    lead: request
-      ? `${nameOf(request.member)} wrote ${entry},`
-      : `${taker} took a write as ${entry},`,
-    rest: ms ? `committed in ${formatDuration(duration(ms))}.` : "and it is committed.",
-  };
+  const taker = leader === undefined ? undefined : nameOf(leader);
+  const fate = ms ? `committed in ${formatDuration(duration(ms))}.` : "and it is committed.";
+  return request
+    ? {
+        lead: `${nameOf(request.member)} passed a write to ${taker ?? "the leader"}:`,
+        rest: `${entry}, ${fate}`,
+      }
+    : { lead: `${taker ?? "The leader"} took a write as ${entry},`, rest: fate };
 }
 
 /**

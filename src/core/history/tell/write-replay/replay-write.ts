@@ -30,12 +30,13 @@ import {
   isUnreachable,
 } from "../../../stream/cluster/index.ts";
 import { type EventLog, RECORD } from "../../../stream/event-log/index.ts";
-import type {
-  EntryId,
-  ReplicatedLogHistory,
-  LogMoment,
-  MemberStep,
-  WriteFacts,
+import {
+  type EntryId,
+  type ReplicatedLogHistory,
+  type LogMoment,
+  type MemberStep,
+  type WriteFacts,
+  letterOf,
 } from "../../../stream/replicated-log/index.ts";
 import type { Split } from "../../../stream/splits/index.ts";
 import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
@@ -189,18 +190,20 @@ function wasOutOfSight(
 }
 
 function outcomeOf(
-  { index, term, committed, lost, applied, voters }: WriteFacts,
+  facts: WriteFacts,
   copies: number,
 ): Pick<WriteReplay, "outcome" | "title" | "isComplete"> {
+  const { index, term, committed, lost, applied, voters } = facts;
   if (committed) {
     const isComplete = voters.length > 0 && applied.length >= Math.max(voters.length, copies);
     return { outcome: "committed", title: `How entry ${index} was committed`, isComplete };
   }
 
+  const letter = letterOf(facts, facts);
   return lost
     ? {
         outcome: "lost",
-        title: `How entry ${index} of term ${term} was lost`,
+        title: `How ${letter ? `write ${letter}` : `entry ${index}`} was lost`,
         isComplete: copies === 0,
       }
     : { outcome: "open", title: `Entry ${index} of term ${term} so far`, isComplete: false };
