@@ -14,6 +14,7 @@ import { type Stop, StopFinder, isSameWin } from "./stops.ts";
 
 /** A recording that is this far ahead of where its speed would have brought it was sought. */
 const SEEK_MS = 1_000;
+const LOOK_EVERY_MS = 250;
 
 interface Stops {
   /** The stops that were opened, the latest last. */
@@ -35,8 +36,28 @@ export class Clicker {
     this.#store = store;
   }
 
+  /**
+   * Looks for stops until the returned function is called. It also looks with each report, and has
+   * the replays of writes loaded, so that a write's outcome is not drawn before its first step.
+   */
+  start(): () => void {
+    const look = (): void => this.#look(performance.now());
+    withWrites(this.#store, () => undefined);
+    look();
+
+    const timer = setInterval(look, LOOK_EVERY_MS);
+    const unsubscribe = this.#store.subscribe(({ cluster }, before) => {
+      if (cluster !== before.cluster) queueMicrotask(look);
+    });
+
+    return () => {
+      clearInterval(timer);
+      unsubscribe();
+    };
+  }
+
   /** Looks for new stops. `wall` is the real time. */
-  look(wall: number): void {
+  #look(wall: number): void {
     const { session, time, slowMotion, isSharing } = this.#store.getState();
     if (session === undefined || session.isReplaying?.()) return;
     if (!session.journal.observer.cluster.isDescribed) return;

@@ -5,8 +5,6 @@ import { useAppStore, usePage, useStepKeys } from "../ui/page/index.ts";
 import { useWaitsForClicker } from "../ui/projector.ts";
 import { Clicker } from "./clicker.ts";
 
-const LOOK_EVERY_MS = 250;
-
 export function useClicker(): Clicker | undefined {
   const { store } = usePage();
   const isOn = useWaitsForClicker();
@@ -17,13 +15,7 @@ export function useClicker(): Clicker | undefined {
     [store, isOn, source],
   );
 
-  useEffect(() => {
-    if (clicker === undefined || !isDescribed) return undefined;
-    const look = (): void => clicker.look(performance.now());
-    look();
-    const timer = window.setInterval(look, LOOK_EVERY_MS);
-    return () => window.clearInterval(timer);
-  }, [clicker, isDescribed]);
+  useEffect(() => (isDescribed ? clicker?.start() : undefined), [clicker, isDescribed]);
 
   useStepKeys(
     CLICKER_KEYS,
