@@ -25,7 +25,7 @@ import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import { NODE_STATUSES, STATUS_STYLES, statusText } from "../theme/index.ts";
 import type { Camera } from "./camera.ts";
 import { fullRadius, hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
-import { NODE_FLAG, type Scene, type SceneNodes } from "./scene.ts";
+import { BADGE_RADIUS, NODE_FLAG, type Scene, type SceneNodes } from "./scene.ts";
 
 /** Nodes that are at least this many pixels apart have room for their role under the name. */
 const DETAIL_SPACING = 64;
@@ -58,8 +58,8 @@ export interface ProblemLine {
   readonly hasCause: boolean;
 }
 
-/** The word that marks the node whose exporter we are connected to. */
-const CURRENT = "current";
+/** Stands in for the eye. The protocol's word would make “leader · current” of a stale leader. */
+const EXPORTER = "exporter";
 
 interface LabelInput {
   readonly cluster: Cluster;
@@ -211,8 +211,7 @@ function createRequest(
   const isOld = context.isLastKnown || node.isStale;
   const role = showsRole ? describeRole(input, node, problemText, isOld) : "";
 
-  // A shorter second line for tight places. It leaves out the duration, and the word “current”,
-  // which the eye icon shows too.
+  // A shorter second line for tight places. It leaves out the duration and the word “exporter”.
   const shortRole = showsRole && node.isInactive && !isOld ? inactiveWord(node) : role;
   const keptRole = context.showsAllRoles ? shortRole : "";
 
@@ -260,7 +259,7 @@ function withTimerWords(
   return (isPlain && overdue?.get(uuid)) || role;
 }
 
-/** Writes the whole line under the name, such as “follower · current”. */
+/** Writes the whole line under the name, such as “follower · exporter”. */
 function writeDetail(
   { scene, input }: LabelContext,
   i: number,
@@ -283,21 +282,19 @@ function findHiddenValue(hasVotes: boolean, node: ClusterNode, { step }: LabelIn
 }
 
 /**
- * Marks the exporting node with the eye icon, unless a value or a vote count needs its room.
- * Returns the word for its label.
+ * Marks the exporting node with the eye icon, unless a value needs its room. Returns the word for
+ * its label, which only a node too small for the icon gets.
  */
-function markCurrent({ nodes, values, rings }: Scene, i: number, node: ClusterNode): string {
+function markCurrent({ nodes, values }: Scene, i: number, node: ClusterNode): string {
   if (!node.isExporter) return "";
 
-  const isInsideTaken = rings.has(i) || values.has(i);
-  if (isInsideTaken) {
+  if (values.has(i)) {
     nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
   } else {
     setFlag(nodes, i, NODE_FLAG.current);
   }
 
-  // Beside a value, the word would seem to say that the value is up to date.
-  return values.has(i) ? "" : CURRENT;
+  return (nodes.radii[i] ?? 0) < BADGE_RADIUS ? EXPORTER : "";
 }
 
 /** The node's term, unless it may be out of date. */

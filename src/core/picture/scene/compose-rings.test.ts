@@ -76,11 +76,11 @@ test("among nine segments the notch sticks out of the ring, and arrows end befor
   expect(Math.hypot(x, y)).toBeLessThan(scene.nodes.reach[1] ?? 0);
 });
 
-test("the current node gets its eye back when its ring goes", () => {
+test("the current node keeps its eye inside a ring of votes", () => {
   const { become, compose } = stage(5, WIDE);
   const hasEye = ({ nodes }: Scene): boolean => ((nodes.flags[1] ?? 0) & NODE_FLAG.current) !== 0;
   become("node-2", "current|leader", 2);
-  expect(hasEye(compose([COUNTED]).scene)).toBe(false);
+  expect(hasEye(compose([COUNTED]).scene)).toBe(true);
   expect(hasEye(compose().scene)).toBe(true);
 });
 

@@ -74,10 +74,13 @@ it("draws only the step's exchange, with the answer, the tally and all terms", (
   expect(textsOf(scene)).toEqual(["1 of 3 votes", "refused", "request-vote"]);
   expect(labelsOf(scene)).toEqual([
     ["inactive, was leader", undefined],
-    ["candidate · current", 2],
+    ["candidate", 2],
     ["follower", 2],
   ]);
-  expect([scene.packets.count, (scene.nodes.flags[1] ?? 0) & NODE_FLAG.current]).toEqual([0, 0]);
+  expect([scene.packets.count, (scene.nodes.flags[1] ?? 0) & NODE_FLAG.current]).toEqual([
+    0,
+    NODE_FLAG.current,
+  ]);
 });
 
 it("rests during a step, and shows the present again afterwards", () => {

@@ -281,3 +281,6 @@ export function createScene(): Scene {
     lookOf: (details) => details,
   };
 }
+
+/** A node with a smaller radius than this has no room for the eye or the pin icon. */
+export const BADGE_RADIUS = 8;
