@@ -40,7 +40,7 @@ export function holdSentence(
 
   const { sentence, since } = shown;
   const subject = subjectOf(sentence);
-  if (subject === subjectOf(next)) return { ...fresh, since };
+  if (subject === subjectOf(next) || hasMoreCandidates(sentence, next)) return { ...fresh, since };
 
   // The reason for an earlier round says more than none.
   const isReasonKept = next.lacksReason && !sentence.lacksReason && sentence.lead === next.lead;
@@ -54,6 +54,14 @@ export function holdSentence(
   if (sentence.election === "first") return next.election === "first" ? fresh : shown;
 
   return next.votes ? shown : fresh;
+}
+
+/** Whether others have joined those that are said to ask for votes. It is still the same news. */
+function hasMoreCandidates({ votes }: SummarySentence, next: SummarySentence): boolean {
+  const told = votes?.candidates ?? [];
+  const standing = next.votes?.candidates ?? [];
+  const haveAllStayed = told.length > 0 && told.every((uuid) => standing.includes(uuid));
+  return haveAllStayed && standing.length > told.length;
 }
 
 /** A key for the vote, write, election or split that the sentence begins with, if it does. */

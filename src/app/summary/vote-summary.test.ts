@@ -51,11 +51,12 @@ it("leaves time to read who stands, and then gives one reason for all split roun
 
   expect(aboutVotes()).toEqual([
     ASKING,
+    "a went down. b and c are asking for votes, and need 3.",
     "No winner yet. The votes were split, so nobody got a majority.",
   ]);
 
-  const { from = 0, until = 0 } = told.at(-2) ?? {};
-  expect(until - from).toBe(3_000);
+  // Both count as one sentence, whose 13 words take 3.25 s to read.
+  expect((told.at(-1)?.from ?? 0) - (told.at(-3)?.from ?? 0)).toBe(3_300);
 });
 
 it("drops a sentence as soon as its candidate gives up", () => {
