@@ -21,7 +21,7 @@ interface ToldSentence {
 const STEP_MS = 100;
 
 /** A live page that is read ten times a second. A sentence whose clock ticks stays the same one. */
-function readPage() {
+function readPage(isProjected = false) {
   const page = fakePage(undefined, 262_144);
   const teller = new SentenceTeller();
   const told: ToldSentence[] = [];
@@ -32,7 +32,7 @@ function readPage() {
     page.advance(now);
     const state = page.store.getState();
     const connection = connectionOf(state, now);
-    const explained = lineWithCause(state, now, connection);
+    const explained = { ...lineWithCause(state, now, connection), isProjected };
     const sentence = teller.tell(state, now, explained, connection);
 
     const text = wordsOf(sentence).replaceAll(
@@ -60,8 +60,8 @@ function readPage() {
 }
 
 /** Plays a recording to a live page. */
-export function readRecording(name: string | URL, until?: string) {
-  const reader = readPage();
+export function readRecording(name: string | URL, until?: string, isProjected = false) {
+  const reader = readPage(isProjected);
   const { page, readUntil } = reader;
   const { entries, start, end } = readRun(name, until);
   for (const { at, type, text } of entries) {

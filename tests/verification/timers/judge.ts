@@ -1,5 +1,7 @@
-/** Holds the rings, the words for an overdue heartbeat and the timer's step against the truth. */
+/** Holds the rings, the words for overdue heartbeats and the timer's step against the truth. */
 import { sessionElections } from "../../../src/app/slow-motion/index.ts";
+import { describeHeartbeats } from "../../../src/app/summary/heartbeat-summary.ts";
+import { summaryText } from "../../../src/app/summary/summary.text.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import { findOverdueHeartbeats } from "../../../src/core/picture/scene/overdue-heartbeats.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
@@ -63,6 +65,16 @@ export function judge({ stream, truth, isSound, mayOmitCalls }: Trial): Verdict 
       const hasCall = hasAny(truth.get(uuid)!.calls, from, now - SLACK_MS);
       check(!hasCall, "a follower got the heartbeat that it is said to miss", uuid, now);
       check(!isSound, "a heartbeat is overdue in a sound cluster", uuid, now);
+    }
+
+    const sentence = isLastKnown ? undefined : describeHeartbeats(store.getState(), instant(now));
+    if (sentence === summaryText.heartbeatsMissing) {
+      read.words += 1;
+      const followers = [...cluster.nodes.values()].filter(({ role }) => role === "follower");
+      const isMissed = followers.some(
+        ({ uuid }) => !hasAny(truth.get(uuid)?.calls ?? [], now - HEARTBEAT_MS, now - SLACK_MS),
+      );
+      check(isMissed && !isSound, "the sentence misses heartbeats that arrive", "all", now);
     }
   }
 
