@@ -91,7 +91,7 @@ describe("real daemons", () => {
   test("a late vote is not counted, and an election behind a cut is not dated", () => {
     const { live } = watchRun("pfsd-five-host-2");
     expect(told(live).tallies.at(-1)).toBe("3 of 5 votes");
-    expect(told(live).sentences.at(-1)).toContain("So did host-5, a moment later.");
+    expect(told(live).sentences.at(-1)).toContain("The vote of host-5 came later.");
     expect(told(live, 2).sentences.at(-1)).toContain("Its election was not seen");
   });
 

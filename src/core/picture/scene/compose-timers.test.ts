@@ -1,6 +1,7 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
+import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
 import { ElectionTimers, Observer } from "../../stream/observer/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
@@ -95,4 +96,32 @@ describe("an election timer", () => {
     report(3_000, "one more");
     expect(sharesAt(3_000)).toEqual([]);
   });
+});
+
+it("shows no refill by a heartbeat in the steps before its sender leads", () => {
+  const { at, become, timers, sharesAt } = cluster();
+  const ringsIn = (isVote: boolean, changes: ReplayStep["changes"] = []) => {
+    const bound = { minMs: 3_000, restart: { at: instant(100), caller: "a", isVote } };
+    const timer = { reportedAt: instant(100), timeoutMs: 6_000, endsAt: 6_100, bound };
+    vi.spyOn(timers, "timerAt").mockImplementation(({ uuid }) =>
+      uuid === "b" ? timer : undefined,
+    );
+    const empty = {
+      messages: [],
+      requests: [],
+      tallies: [],
+      label: "",
+      headline: "",
+      explanation: "",
+    };
+    const moment = { at: instant(100), offset: 0, cluster: at(100).cluster };
+    return sharesAt(100, { step: { kind: "role", ...moment, ...empty, changes } });
+  };
+
+  become(0, "b", "follower");
+  become(0, "a", "candidate");
+  expect([ringsIn(false), ringsIn(true)]).toEqual([[], ["b 1"]]);
+  become(100, "a", "leader");
+  expect(ringsIn(false, [{ node: "a", status: "leader", text: "leads" }])).toEqual([]);
+  expect(ringsIn(false)).toEqual(["b 1"]);
 });

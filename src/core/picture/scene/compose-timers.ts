@@ -2,6 +2,7 @@
  * Composes the rings of the election timers. A ring shows only what is known of a timer, and only
  * for as long as that holds.
  */
+import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
 import type { ElectionTimers, KnownTimer } from "../../stream/observer/index.ts";
 import type { TimerRing } from "../theme/index.ts";
 import { timerRingOf } from "./compose-nodes.ts";
@@ -58,6 +59,7 @@ export function composeTimers(
     const ring = timerRingOf(nodes, i);
     const timer = node && timers.timerAt(node, cluster, at);
     if (ring === undefined || timer === undefined || at >= timer.endsAt + EMPTY_MS) continue;
+    if (step !== undefined && isRefilledLater(timer, step)) continue;
 
     const { endsAt, timeoutMs, bound } = timer;
     const doubt = bound === undefined ? 0 : 1 - bound.minMs / timeoutMs;
@@ -78,4 +80,15 @@ export function composeTimers(
   }
 
   return { rings, nextAt: step === undefined ? nextAt : Infinity };
+}
+
+/**
+ * Whether the call that refilled the ring comes from a leader that, in this step, has yet to send
+ * one. The last votes and the first heartbeats often arrive together, so their times can't tell.
+ */
+function isRefilledLater({ bound }: KnownTimer, { cluster, changes }: ReplayStep): boolean {
+  if (bound === undefined || bound.restart.isVote) return false;
+  const { caller } = bound.restart;
+  const isWinning = changes.some(({ node, status }) => node === caller && status === "leader");
+  return isWinning || cluster.nodes.get(caller)?.role === "candidate";
 }

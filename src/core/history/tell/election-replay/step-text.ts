@@ -476,7 +476,8 @@ function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContex
   const sentences = [
     voters.length > 0 && `${listNames(voters, nameOf)} voted for it.`,
     voters.length > 0 && isShort && "No other vote for it was reported.",
-    late.length > 0 && `So did ${listNames(late, nameOf)}, a moment later.`,
+    late.length > 0 &&
+      `The ${plural(late.length, "vote", "votes")} of ${listNames(late, nameOf)} came later.`,
     voters.length === 0 &&
       (state.records.hasEvents || originTraits(state.cluster.origin).isLogs
         ? "Who voted for it is not known."

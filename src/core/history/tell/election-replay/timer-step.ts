@@ -92,7 +92,7 @@ function explainTimeout(
   at: Instant,
   timers: ElectionTimers,
 ): string | undefined {
-  const since = (start: number): string => formatDuration(duration(at - start));
+  const since = (start: number): string => formatDuration(duration(Math.round((at - start) / 100) * 100));
   const { bound, timeoutMs = 0 } = timers.timerAt(node, cluster, at) ?? {};
   if (bound === undefined) {
     const last = timers.heartbeatAt(node, cluster, at);
