@@ -1,6 +1,8 @@
 /** What the page tells of a killed and a cut-off leader, on real pfsd and on a plain exporter. */
 import { expect, it } from "vitest";
+import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
 import { readRecording } from "../../tests/support/app/told-sentences.ts";
+import { drawnRefusals } from "../core/history/tell/election-replay/index.ts";
 
 const pfsd = readRecording("../lectures/pfsd-failed-round", undefined, true);
 const plain = readRecording("../lectures/plain-cut-off-leader", undefined, true);
@@ -34,4 +36,24 @@ it("explains the rings, and is calm only while heartbeats arrive", () => {
   const quiet = sentencesOf(plain).findIndex((text) => text.startsWith("Nothing has arrived"));
   expect(sentencesOf(plain)[quiet - 1]).toBe(`node-3 leads. ${MISSING}`);
   expect(sentencesOf(plain).join()).not.toContain("rings");
+});
+
+it("tells a failed round as the first refusal, the other candidacies, and the next timeout", () => {
+  const { folded = [] } = replaysIn(pfsd.page.live)[0]?.replay ?? {};
+  expect(folded.map(({ headline, explanation }) => `${headline} ${explanation}`)).toEqual([
+    "host-1 goes down. It was the leader of term 1.",
+    "host-2’s election timer runs out. Its last heartbeat came 4.1 s ago. Its timeout is random, between 3 and 6 s.",
+    "host-2 is refused in term 2. Unlike in the Raft paper, a pfsd follower refuses until it times out itself.",
+    "Nobody wins term 2. host-3, host-4 and host-5 time out too, and each votes for itself.",
+    "host-2’s election timer runs out again. In a new term, everyone has a new vote.",
+    "host-2 asks for votes in term 3. It votes for itself. A majority takes 3 of 5.",
+    "host-3 and host-5 vote for host-2. With its own vote, host-2 has 3 of 5: a majority.",
+    "host-2 leads term 3. host-3 and host-5 voted for it. The vote of host-4 came later.",
+  ]);
+
+  const refused = folded[2]!;
+  expect(
+    drawnRefusals(refused).map(({ voter, text }) => [refused.cluster.nodes.get(voter)?.role, text]),
+  ).toEqual(Array.from({ length: 3 }, () => ["follower", "pfsd: hadn’t timed out"]));
+  expect(folded[3]?.messages).toEqual([]);
 });

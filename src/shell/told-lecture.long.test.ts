@@ -63,12 +63,15 @@ it("makes one aside of a cut-off member's campaigns, and keeps its single steps"
   const { folded = [], steps } = replay ?? {};
   expect(folded.map(({ label }) => label)).toEqual([
     "host-5 goes down",
+    "host-1 times out",
+    "host-1 is refused",
     "Term 26: nobody wins",
+    "host-1 times out",
     "host-1 asks for votes in term 27",
     "2 nodes vote yes",
     "host-1 leads",
   ]);
-  expect(folded[1]?.explanation).toContain("Meanwhile host-4 is cut off, and campaigns in vain.");
+  expect(folded[2]?.explanation).toContain("Meanwhile host-4 is cut off, and campaigns in vain.");
   expect(singlesOf(folded)).toEqual(steps);
   expect(cards.at(-1)).toContain("host-1 won after at least 2 rounds.");
 });

@@ -11,12 +11,14 @@ function told(name: string, election = 0) {
   return { replay, sentences, cards: cards.map(({ text }) => text).join("\n") };
 }
 
-test("an election of five pfsd daemons has six steps", { tags: "long" }, () => {
+test("an election of five pfsd daemons has eight steps", { tags: "long" }, () => {
   const { replay, sentences } = told("pfsd-five-host-2");
   expect(replay.folded.map(({ label }) => label)).toEqual([
     "host-1 goes down",
     "host-4 times out",
+    "host-4 is refused",
     "Term 2: nobody wins",
+    "host-4 times out",
     "host-4 asks for votes in term 3",
     "2 nodes vote yes",
     "host-4 leads",

@@ -15,7 +15,7 @@ export interface TrueTimer {
   readonly restarts: number[];
   /** A leader's call arrived. */
   readonly calls: number[];
-  /** Its timer ran out while it was a follower. */
+  /** Its timer ran out, and it stood for election. */
   readonly timeouts: number[];
 }
 
@@ -61,8 +61,9 @@ export function trialOf(
       if ("message" in input) {
         if (output.node.electionElapsed === 0) timer.restarts.push(at);
         if (CALLS.has(input.message.type)) timer.calls.push(at);
-      } else if (input.type === "tick" && before.role === "follower") {
-        if (output.node.role !== "follower") timer.timeouts.push(at);
+      } else if (input.type === "tick" && before.role !== "leader") {
+        const { role, term } = output.node;
+        if (role !== before.role || term > before.term) timer.timeouts.push(at);
       }
     },
   });

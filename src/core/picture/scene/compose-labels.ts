@@ -254,7 +254,7 @@ function withTimerWords(
   { uuid }: ClusterNode,
   { step, overdue }: LabelInput,
 ): string {
-  if (step?.timedOut === uuid) return "timer runs out";
+  if (step?.timedOut === uuid) return "times out";
   const isPlain = role === statusText("follower") || role === statusText("follower", true);
   return (isPlain && overdue?.get(uuid)) || role;
 }

@@ -164,3 +164,9 @@ it("keeps a pinned node whole when the stage narrows", () => {
   const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(1, { size: PHONE, camera }));
   expect((scene.nodes.x[0] ?? NaN) + (scene.nodes.reach[0] ?? NaN)).toBeLessThan(PHONE.width);
 });
+
+it("makes the member whose timer runs out stand out", () => {
+  const { scene } = election({ timedOut: "n3", messages: [], requests: [] })();
+  expect(labelsOf(scene)[2]).toEqual(["times out", 2]);
+  expect((scene.nodes.flags[2] ?? 0) & NODE_FLAG.selected).toBe(NODE_FLAG.selected);
+});

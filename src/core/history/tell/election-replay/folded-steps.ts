@@ -12,6 +12,7 @@ import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { quoteExchange } from "./own-words.ts";
 import { type Phase, isAnswerTo, isReturn } from "./phases.ts";
+import { PFSD_FOLLOWERS } from "./refusals.ts";
 import type { ReplayStep } from "./replay.ts";
 import {
   type StepWording,
@@ -31,6 +32,8 @@ export interface FoldedPhase {
   readonly failure?: Failure;
   /** A member came back during the round, so its step is not joined with others. */
   readonly hasReturn?: boolean;
+  /** Two steps that tell the round better than `step`, unless it is joined with others. */
+  readonly halves?: readonly ReplayStep[] | undefined;
 }
 
 /** How a round ended in which no winner was seen. */
@@ -235,10 +238,55 @@ function foldRound(
     withoutMajority: campaigns.map(({ node, first }) => ({ node, at: first.at })),
   };
 
-  return {
-    step: { ...step, ...describeFailures([failure]), explanation, ...withoutMajority },
-    failure,
-  };
+  const whole = { ...step, ...describeFailures([failure]), explanation, ...withoutMajority };
+  const isPlain = explanation === PFSD_FOLLOWERS && !campaigns.some((each) => each.skipsOwnVote);
+  const halves = isPlain ? divideRound(whole, candidates, term, context) : undefined;
+  return { step: whole, failure, halves };
+}
+
+/**
+ * Divides a round in which the first candidate was refused by followers that stood only afterwards.
+ * At its end they are all candidates, so that one picture can't show why they refused.
+ */
+function divideRound(
+  { parts = [], label, headline }: ReplayStep,
+  [candidate = "", ...rivals]: readonly string[],
+  term: number | undefined,
+  { nameOf }: WordingContext,
+): readonly ReplayStep[] | undefined {
+  const middle = parts.findIndex(
+    ({ kind, changes, messages }) =>
+      changes.some(({ node, status }) => status === "candidate" && node !== candidate) ||
+      (kind === "requests" && messages[0]?.source !== candidate),
+  );
+  const [first, ...early] = parts.slice(0, Math.max(0, middle));
+  const [second, ...late] = parts.slice(middle);
+  const answers = early.filter(({ kind }) => kind === "answer");
+  const areWaiting = answers.every(({ refusals }) => refusals?.[0]?.reason === "earlier term");
+  const hasBothHalves = answers.length > 0 && areWaiting && rivals.length > 0;
+  if (!first || !second || !hasBothHalves) return undefined;
+
+  const name = nameOf(candidate);
+  const stand = plural(rivals.length, "times out too, and votes", "time out too, and each votes");
+
+  return [
+    {
+      ...joinSteps([first, ...early]),
+      kind: "answer",
+      messages: answers.flatMap(({ messages }) => messages),
+      label: `${name} is refused`,
+      headline: `${name} is refused${termText(" in", term)}.`,
+      explanation: PFSD_FOLLOWERS,
+    },
+    {
+      ...joinSteps([second, ...late]),
+      kind: "role",
+      messages: [],
+      label,
+      headline,
+      explanation: `${listNames(rivals, nameOf)} ${stand} for itself.`,
+    },
+  ];
 }
 
 /** Works out why a round failed. `lacksMajority` says that no candidate could reach a majority. */

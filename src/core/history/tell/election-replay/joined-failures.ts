@@ -26,7 +26,9 @@ export function joinFailures(
   nameOf: NameOfUuid,
 ): readonly ReplayStep[] {
   return findRuns(phases).flatMap((run) =>
-    run.length < SHORTEST_RUN ? run.map(({ step }) => step) : joinRun(run, nameOf),
+    run.length < SHORTEST_RUN
+      ? run.flatMap(({ step, halves }) => halves ?? step)
+      : joinRun(run, nameOf),
   );
 }
 

@@ -122,7 +122,7 @@ export interface ReplayStep {
   /** Links by number skip this step, because the releases that made them did not have it. */
   readonly isUnnumbered?: boolean;
   readonly write?: WriteView;
-  /** The follower whose election timer runs out in this step. */
+  /** The member whose election timer runs out in this step. */
   readonly timedOut?: string;
   /** When the page received the step's first record. */
   readonly at: Instant;

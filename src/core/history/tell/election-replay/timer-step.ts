@@ -1,6 +1,6 @@
 /**
  * Gives the election timer that runs out a step of its own, just before the first candidacy that it
- * causes.
+ * causes. Where members have rings, so does the timer of a candidate that wins when it stands again.
  *
  * A candidacy alone doesn't prove a timeout, since a leader may have handed over. So the follower
  * must have gone without a heartbeat for as long as its range says or, without a range, until one
@@ -21,14 +21,43 @@ export function withTimerStep(
   timers: ElectionTimers,
   nameOf: NameOfUuid,
 ): ElectionReplay {
-  const { steps, folded, sections, span, clusterBefore } = replay;
+  const { steps, span } = replay;
   if (span.lost?.transferredTo !== undefined || steps.some(isHandover)) return replay;
 
+  const describeFirst: TimeoutWording = (node, { cluster, at }) => {
+    const explanation = explainTimeout(node, cluster, at, timers);
+    const headline = `${nameOf(node.uuid)}’s election timer runs out.`;
+    return explanation === undefined ? undefined : { headline, explanation };
+  };
+
+  const wonTerm = steps.at(-1)?.cluster.nodes.get(span.winner ?? "")?.raft?.term;
+  const describeRetry: TimeoutWording = ({ uuid, role, raft }, { next }) => {
+    const { term } = next.cluster.nodes.get(uuid)?.raft ?? {};
+    const isNextTerm = term === wonTerm && term === (raft?.term ?? NaN) + 1;
+    if (uuid !== span.winner || role !== "candidate" || !isNextTerm) return undefined;
+
+    const headline = `${nameOf(uuid)}’s election timer runs out again.`;
+    return { headline, explanation: "In a new term, everyone has a new vote." };
+  };
+
+  const withFirst = insertStep(replay, describeFirst, nameOf);
+  return timers.hasRanges ? insertStep(withFirst, describeRetry, nameOf) : withFirst;
+}
+
+/** Words the timeout of a member that stands in the step `next`, if it is the one to tell. */
+type TimeoutWording = (
+  node: ClusterNode,
+  moment: { readonly cluster: Cluster; readonly at: Instant; readonly next: ReplayStep },
+) => Pick<ReplayStep, "headline" | "explanation"> | undefined;
+
+/** Inserts a step before the first folded step whose candidate's timeout has words. */
+function insertStep(replay: ElectionReplay, describe: TimeoutWording, nameOf: NameOfUuid): ElectionReplay {
+  const { steps, folded, sections, clusterBefore } = replay;
   for (const [place, phase] of folded.entries()) {
     const [first = phase] = phase.parts ?? [];
     const index = steps.indexOf(first);
     const before = folded[place - 1] ?? { cluster: clusterBefore, tallies: [] };
-    const step = index >= 0 && createTimerStep(before, first, timers, nameOf);
+    const step = index >= 0 && createTimerStep(before, first, describe, nameOf);
     if (!step) continue;
 
     return {
@@ -49,20 +78,19 @@ function isHandover({ messages }: ReplayStep): boolean {
   return messages.some(({ details }) => electionKindOf(details) === "transfer");
 }
 
-/** The step between `before` and `next`, if a follower stands in `next` because its timer ran out. */
+/** The step between `before` and `next`, if a member stands in `next` because its timer ran out. */
 function createTimerStep(
   { cluster, tallies }: Pick<ReplayStep, "cluster" | "tallies">,
   next: ReplayStep,
-  timers: ElectionTimers,
+  describe: TimeoutWording,
   nameOf: NameOfUuid,
 ): ReplayStep | undefined {
   const node = cluster.nodes.get(candidateIn(next) ?? "");
   // A link that knows only the candidacy's time must still find the candidacy nearest.
   const at = instant(next.at - 1);
-  const explanation = node && explainTimeout(node, cluster, at, timers);
-  if (node === undefined || explanation === undefined) return undefined;
+  const wording = node && describe(node, { cluster, at, next });
+  if (node === undefined || wording === undefined) return undefined;
 
-  const name = nameOf(node.uuid);
   return {
     kind: "role",
     isUnnumbered: true,
@@ -74,9 +102,8 @@ function createTimerStep(
     messages: [],
     requests: [],
     tallies,
-    label: `${name} times out`,
-    headline: `${name}’s election timer runs out.`,
-    explanation,
+    label: `${nameOf(node.uuid)} times out`,
+    ...wording,
   };
 }
 
