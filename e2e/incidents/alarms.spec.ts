@@ -72,7 +72,7 @@ const TROUBLES = [
   {
     states: ["leader", "leader", "follower", "follower", "follower"],
     headline: "Two leaders: node-1, node-2",
-    sentence: "Only a leader of the newest term can commit.",
+    sentence: "node-2 is the newer, and a replaced leader can't commit.",
   },
   {
     states: ["leader", "follower", "inactive", "inactive", "inactive"],

@@ -57,3 +57,16 @@ it("tells a failed round as the first refusal, the other candidacies, and the ne
   ).toEqual(Array.from({ length: 3 }, () => ["follower", "pfsd: hadn’t timed out"]));
   expect(folded[3]?.messages).toEqual([]);
 });
+
+it("says without terms whose heartbeats stopped, which leader is newer, and who gave up", () => {
+  const { folded = [] } = replaysIn(plain.page.live).at(-1)?.replay ?? {};
+  expect(folded[0]?.explanation).toBe(
+    "No heartbeat to it from node-3, the leader, has been seen for 4.9 s.",
+  );
+  expect(sentencesOf(plain)).toEqual(
+    expect.arrayContaining([
+      "Two leaders: node-1, node-3. node-1 is the newer, and a replaced leader can't commit.",
+      "node-3 no longer claims to lead. node-1 leads.",
+    ]),
+  );
+});

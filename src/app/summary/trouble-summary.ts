@@ -1,5 +1,6 @@
 /** The summary's sentences about a split, an outage or a problem, and an election beside them. */
 import { type Situation, sentenceAfter } from "../../core/stream/analysis/index.ts";
+import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import { splitSentence } from "../../core/stream/splits/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { findUncommittedWrite } from "../slow-motion/index.ts";
@@ -8,6 +9,7 @@ import { shortLabel } from "../ui/controls/index.ts";
 import { type ElectionSentence, describeCandidate, isFresh } from "./election-summary.ts";
 import { describeCutOffLeader, describeMinority } from "./majority-summary.ts";
 import { isLong } from "./reading-time.ts";
+import { findLastElection } from "./recent-past.ts";
 import {
   type SummarySentence,
   sentences,
@@ -78,7 +80,24 @@ export function describeTrouble(
   const candidate = trouble === "leaderless" && describeCandidate(state, situation);
   if (candidate) return { ...candidate, lead: sentences(cause, candidate.lead) };
 
-  return { lead: text.headline(headline, remark), rest: sentences(cause, outlook) };
+  const reason = describeNewerLeader(state, situation) ?? cause;
+  return { lead: text.headline(headline, remark), rest: sentences(reason, outlook) };
+}
+
+/** Where no terms tell two leaders apart, names the one that was seen to be elected beside the other. */
+function describeNewerLeader(
+  state: AppState,
+  { cause, claimants, cluster, at }: Situation,
+): string | undefined {
+  if (cause?.type !== "rivals" || claimants.length !== 2) return undefined;
+
+  const { winner, wasElected, wasSeen, at: wonAt = 0 } = findLastElection(state, at) ?? {};
+  const [rival, otherRival] = claimants.filter(({ uuid }) => uuid !== winner);
+  const hasLedBefore =
+    otherRival === undefined && (rival?.changedAt ?? -Infinity) < wonAt - LATE_REPORT_MS;
+  return winner && wasElected && wasSeen && hasLedBefore
+    ? text.isNewer(shortLabel(cluster, winner))
+    : undefined;
 }
 
 /**

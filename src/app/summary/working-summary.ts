@@ -25,6 +25,8 @@ interface Topics {
   readonly untold: readonly MissingMember[];
   /** The uuids of the members that have just come back. */
   readonly back: readonly string[];
+  /** “a no longer claims to lead”, if it has just given way to the leader of an older election. */
+  readonly gaveUp: string;
   /** “The cluster tolerates no more failures.”, or empty. */
   readonly tolerance: string;
   /** Recurring trouble, such as “9 elections”, or else a problem that doesn't stop writes. */
@@ -53,6 +55,7 @@ export function describeWorking(
     election,
     untold: missing.filter(({ node }) => node.uuid !== election?.lost),
     back: line.doubt ? [] : findReturns(state, situation, lastElection),
+    gaveUp: isOld ? gaveUpClause(situation, lastElection) : "",
     tolerance: line.risk && text.risk(line.risk),
     alarm: line.alarm ?? (line.problem || undefined),
   };
@@ -64,7 +67,7 @@ export function describeWorking(
 
 /** Tells the news of the logs, or else the election, who is back, and the alarm. */
 function describeWithoutAbsences(
-  { situation, logNews, election, back, alarm }: Topics,
+  { situation, logNews, election, back, gaveUp, alarm }: Topics,
   headline: string,
 ): SummarySentence | undefined {
   if (logNews) return { ...logNews, rest: sentences(logNews.rest, alarm) };
@@ -72,7 +75,7 @@ function describeWithoutAbsences(
   // An alarm takes the place of an election that is no longer fresh.
   const isElectionFirst =
     election !== undefined && (alarm === undefined || isFresh(election, situation.at));
-  const returns = backClause(situation, back, isElectionFirst ? election : undefined);
+  const returns = backClause(situation, back, isElectionFirst ? election : undefined) || gaveUp;
   const others = { lead: sentences(returns, alarm), rest: "" };
 
   if (election) return withElection(election, others, isElectionFirst ? "first" : "later");
@@ -130,6 +133,12 @@ function findReturns(
   const absences = missing.map(({ node }) => absentSince(node));
   const after = Math.max(now - FRESH_MS, election?.at ?? -Infinity, ...absences);
   return findReturnedMembers(state, after, now);
+}
+
+function gaveUpClause({ cluster, at: now }: Situation, { election }: ElectionSentence): string {
+  const old = cluster.nodes.get(election.stillClaimed ?? "");
+  const isNews = old?.role === "follower" && now - (old.changedAt ?? -Infinity) < FRESH_MS;
+  return isNews ? text.gaveUp(shortLabel(cluster, old.uuid)) : "";
 }
 
 /** “a is back”, or nothing. An election that is told `before` it may say so of the old leader. */

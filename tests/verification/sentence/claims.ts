@@ -12,6 +12,8 @@ export interface Moment {
   /** The members that have been away, now or earlier. */
   readonly everAway: readonly string[];
   readonly claimants: readonly string[];
+  /** The claimants whose term is behind that of another claimant. */
+  readonly replaced?: readonly string[];
   readonly canCommit: boolean;
   readonly candidates: readonly string[];
   /** Known only of written streams. */
@@ -58,6 +60,15 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
   leads: {
     words: about("(?:leads|was elected|was reported as leader)"),
     holds: ({ claimants }, words) => areIn(claimants, words),
+  },
+  "newer leader": {
+    words: about("is the newer,"),
+    holds: ({ claimants, replaced = [] }, words) =>
+      areIn(claimants, words) && !areIn(replaced, words),
+  },
+  "gave up": {
+    words: about("no longer claims to lead"),
+    holds: ({ claimants }, words) => !areIn(claimants, words),
   },
   "no leader": {
     words: /No (?:leader|winner yet|majority)/g,

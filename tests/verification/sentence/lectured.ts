@@ -36,6 +36,9 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
       away,
       everAway: [...everAway],
       claimants: [...claimants, ...lingering],
+      replaced: claimants.filter((name) =>
+        claimants.some((other) => moment.terms.get(other)! > moment.terms.get(name)!),
+      ),
       canCommit: hasKeptCommitting(moment, truth.moments[index - 1]),
       candidates: running.filter((name) => mayBeAsking(name, moment, truth.events)),
     };

@@ -4,6 +4,7 @@ import { parseArgs } from "node:util";
 import { CLAIMS } from "./claims.ts";
 import { judge } from "./judge.ts";
 import { lectureTrial } from "./lectured.ts";
+import { overlappingTrial } from "./overlapping.ts";
 import { writtenTrial } from "./written.ts";
 
 const USAGE = `Usage: npm run verify -- sentence [OPTIONS]
@@ -37,6 +38,7 @@ export function main(args: readonly string[]): number {
 
   const groups = [
     ["written streams", runs, writtenTrial],
+    ["streams with two leaders", Math.ceil(runs / 5), overlappingTrial],
     ["lectures", lectures, lectureTrial],
   ] as const;
 

@@ -7,7 +7,7 @@
  * was overdue.
  */
 import { type Instant, duration, formatDuration, instant } from "../../../base/index.ts";
-import type { Cluster, ClusterNode } from "../../../stream/cluster/index.ts";
+import { type Cluster, type ClusterNode, statusOf } from "../../../stream/cluster/index.ts";
 import type { ElectionTimers } from "../../../stream/observer/index.ts";
 import { electionKindOf } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
@@ -25,7 +25,7 @@ export function withTimerStep(
   if (span.lost?.transferredTo !== undefined || steps.some(isHandover)) return replay;
 
   const describeFirst: TimeoutWording = (node, { cluster, at }) => {
-    const explanation = explainTimeout(node, cluster, at, timers);
+    const explanation = explainTimeout(node, cluster, at, timers, nameOf);
     const headline = `${nameOf(node.uuid)}’s election timer runs out.`;
     return explanation === undefined ? undefined : { headline, explanation };
   };
@@ -51,7 +51,11 @@ type TimeoutWording = (
 ) => Pick<ReplayStep, "headline" | "explanation"> | undefined;
 
 /** Inserts a step before the first folded step whose candidate's timeout has words. */
-function insertStep(replay: ElectionReplay, describe: TimeoutWording, nameOf: NameOfUuid): ElectionReplay {
+function insertStep(
+  replay: ElectionReplay,
+  describe: TimeoutWording,
+  nameOf: NameOfUuid,
+): ElectionReplay {
   const { steps, folded, sections, clusterBefore } = replay;
   for (const [place, phase] of folded.entries()) {
     const [first = phase] = phase.parts ?? [];
@@ -118,13 +122,20 @@ function explainTimeout(
   cluster: Cluster,
   at: Instant,
   timers: ElectionTimers,
+  nameOf: NameOfUuid,
 ): string | undefined {
-  const since = (start: number): string => formatDuration(duration(Math.round((at - start) / 100) * 100));
+  const since = (start: number): string =>
+    formatDuration(duration(Math.round((at - start) / 100) * 100));
   const { bound, timeoutMs = 0 } = timers.timerAt(node, cluster, at) ?? {};
   if (bound === undefined) {
     const last = timers.heartbeatAt(node, cluster, at);
     if (last === undefined || at < last.overdueAt) return undefined;
-    return `No heartbeat to it has been seen for ${since(last.reportedAt)}.`;
+
+    const unseen = `has been seen for ${since(last.reportedAt)}`;
+    const caller = cluster.nodes.get(last.caller);
+    return caller && statusOf(caller) === "leader"
+      ? `No heartbeat to it from ${nameOf(caller.uuid)}, the leader, ${unseen}.`
+      : `No heartbeat to it ${unseen}.`;
   }
 
   const { minMs, restart } = bound;
