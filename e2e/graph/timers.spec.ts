@@ -82,7 +82,7 @@ test("a range of timeouts gives a ring with a dashed stretch, which only a reply
   const raft = { electionTimeoutMinMs: TIMEOUT_MS / 2, electionTimeoutMaxMs: TIMEOUT_MS };
   send("nodechange", { action: "update", node: { uuid: FOLLOWER, raft } });
   send("event", { source: LEADER, target: FOLLOWER, details: "heartbeat" });
-  await expect(page.getByText("dashed: may run out")).toBeVisible();
+  await expect(page.getByText("election timer", { exact: true })).toBeVisible();
   await expect(page.locator(".election-timer")).toHaveCount(0);
 
   send("event", { source: FOLLOWER, target: LEADER, details: "heartbeat-reply" });

@@ -46,7 +46,7 @@ export const pictureText = {
     liveVotes: "votes",
     copies: "have the entry; notch: majority",
     timer: "election timer",
-    timerRange: "election timer; dashed: may run out",
+    timerRange: "election timer: it runs out at random where it is dashed",
     empty: "empty: no entry applied yet",
     failing: "connection fails",
     hindered: "cut off, or no majority",

@@ -11,15 +11,18 @@ import { LegendSigns } from "./LegendSigns.tsx";
 import { type KindCount, legendRows } from "./legend-rows.ts";
 
 const text = pictureText.legend;
-const ARROWS = (["link", "reply", "traffic", "unused", "lost", "timer"] as const).map(signEntry);
+const ARROWS = (["link", "reply", "traffic", "unused", "lost"] as const).map(signEntry);
 const HINDERED = { stroke: "var(--alarm)" };
 
 export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
+  const hasRanges = useAppStore((state) => state.session?.timers?.hasRanges === true);
+  const timer = { ...signEntry("timer"), ...(hasRanges && { text: text.timerRange }) };
+
   return (
     <PanelCover id={id} title={text.name} closeLabel={text.close} onClose={onClose}>
       <Kinds />
       <div className="legend-statuses muted">
-        <LegendSigns entries={[...ARROWS, noteEntry("empty"), ...VOTE_ENTRIES]} />
+        <LegendSigns entries={[...ARROWS, timer, noteEntry("empty"), ...VOTE_ENTRIES]} />
       </div>
       <Statuses />
     </PanelCover>
