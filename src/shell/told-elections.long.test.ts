@@ -70,3 +70,9 @@ it("says without terms whose heartbeats stopped, which leader is newer, and who 
     ]),
   );
 });
+
+it("lets a restarted member wait for the first call of a leader that it has never heard", () => {
+  const sentences = sentencesOf(pfsd);
+  expect(sentences).toContain("host-1 has restarted in term 1, and waits for the leader.");
+  expect(sentences).not.toContain("host-1 is not answering the leader.");
+});

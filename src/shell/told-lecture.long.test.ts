@@ -50,6 +50,7 @@ it("tells each restart in Raft's words", () => {
     "host-5 has restarted in term 3, and waits for the leader.",
     "host-2 has restarted in term 17, and waits for the leader.",
     "host-2 and host-5 have restarted in term 19, and wait for the leader.",
+    "host-2 has restarted in term 19, and waits for the leader.",
     "host-5 has restarted in term 25, and waits for the leader.",
   ]);
   expect(sentences.join()).not.toContain("exporters disagree");
