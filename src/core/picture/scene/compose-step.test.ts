@@ -74,10 +74,13 @@ it("draws only the step's exchange, with the answer, the tally and all terms", (
   expect(textsOf(scene)).toEqual(["1 of 3 votes", "refused", "request-vote"]);
   expect(labelsOf(scene)).toEqual([
     ["inactive, was leader", undefined],
-    ["candidate · current", 2],
+    ["candidate", 2],
     ["follower", 2],
   ]);
-  expect([scene.packets.count, (scene.nodes.flags[1] ?? 0) & NODE_FLAG.current]).toEqual([0, 0]);
+  expect([scene.packets.count, (scene.nodes.flags[1] ?? 0) & NODE_FLAG.current]).toEqual([
+    0,
+    NODE_FLAG.current,
+  ]);
 });
 
 it("rests during a step, and shows the present again afterwards", () => {
@@ -160,4 +163,10 @@ it("keeps a pinned node whole when the stage narrows", () => {
   const camera = fitCamera(layout.x, layout.y, PHONE, layout.radius);
   const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(1, { size: PHONE, camera }));
   expect((scene.nodes.x[0] ?? NaN) + (scene.nodes.reach[0] ?? NaN)).toBeLessThan(PHONE.width);
+});
+
+it("makes the member whose timer runs out stand out", () => {
+  const { scene } = election({ timedOut: "n3", messages: [], requests: [] })();
+  expect(labelsOf(scene)[2]).toEqual(["times out", 2]);
+  expect((scene.nodes.flags[2] ?? 0) & NODE_FLAG.selected).toBe(NODE_FLAG.selected);
 });

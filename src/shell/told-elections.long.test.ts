@@ -1,0 +1,78 @@
+/** What the page tells of a killed and a cut-off leader, on real pfsd and on a plain exporter. */
+import { expect, it } from "vitest";
+import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
+import { readRecording } from "../../tests/support/app/told-sentences.ts";
+import { drawnRefusals } from "../core/history/tell/election-replay/index.ts";
+
+const pfsd = readRecording("../lectures/pfsd-failed-round", undefined, true);
+const plain = readRecording("../lectures/plain-cut-off-leader", undefined, true);
+
+function sentencesOf({ told }: typeof pfsd): readonly string[] {
+  return told.map(({ text }) => text);
+}
+
+it("counts each candidate as it stands, and then tells why none has won", () => {
+  const sentences = sentencesOf(pfsd);
+  const first = sentences.findIndex((text) => text.includes("asking"));
+  expect(sentences.slice(first, first + 5)).toEqual([
+    "host-1 went down. host-2 is asking for votes, and needs 3.",
+    "host-1 went down. host-2 and host-3 are asking for votes, and need 3.",
+    "host-1 went down. 3 nodes are asking for votes, and need 3.",
+    "host-1 went down. 4 nodes are asking for votes, and need 3.",
+    "No winner yet. Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
+  ]);
+});
+
+it("explains the rings, and is calm only while heartbeats arrive", () => {
+  const MISSING = "No heartbeat is seen to arrive, so election timers may run out.";
+  const sentences = sentencesOf(pfsd);
+  const split = sentences.findIndex((text) => text.includes("writes fail"));
+  expect(sentences).toContain(
+    "host-1 leads. Its heartbeats refill the rings: the followers’ election timers.",
+  );
+  expect(sentences[split - 1]).toBe(`host-2 leads. ${MISSING}`);
+  expect(sentences.filter((text) => text.includes(MISSING))).toHaveLength(1);
+
+  const quiet = sentencesOf(plain).findIndex((text) => text.startsWith("Nothing has arrived"));
+  expect(sentencesOf(plain)[quiet - 1]).toBe(`node-3 leads. ${MISSING}`);
+  expect(sentencesOf(plain).join()).not.toContain("rings");
+});
+
+it("tells a failed round as the first refusal, the other candidacies, and the next timeout", () => {
+  const { folded = [] } = replaysIn(pfsd.page.live)[0]?.replay ?? {};
+  expect(folded.map(({ headline, explanation }) => `${headline} ${explanation}`)).toEqual([
+    "host-1 goes down. It was the leader of term 1.",
+    "host-2’s election timer runs out. Its last heartbeat came 4.1 s ago. Its timeout is random, between 3 and 6 s.",
+    "host-2 is refused in term 2. Unlike in the Raft paper, a pfsd follower refuses until it times out itself.",
+    "Nobody wins term 2. host-3, host-4 and host-5 time out too, and each votes for itself.",
+    "host-2’s election timer runs out again. In a new term, everyone has a new vote.",
+    "host-2 asks for votes in term 3. It votes for itself. A majority takes 3 of 5.",
+    "host-3 and host-5 vote for host-2. With its own vote, host-2 has 3 of 5: a majority.",
+    "host-2 leads term 3. host-3 and host-5 voted for it. The vote of host-4 came later.",
+  ]);
+
+  const refused = folded[2]!;
+  expect(
+    drawnRefusals(refused).map(({ voter, text }) => [refused.cluster.nodes.get(voter)?.role, text]),
+  ).toEqual(Array.from({ length: 3 }, () => ["follower", "pfsd: hadn’t timed out"]));
+  expect(folded[3]?.messages).toEqual([]);
+});
+
+it("says without terms whose heartbeats stopped, which leader is newer, and who gave up", () => {
+  const { folded = [] } = replaysIn(plain.page.live).at(-1)?.replay ?? {};
+  expect(folded[0]?.explanation).toBe(
+    "No heartbeat to it from node-3, the leader, has been seen for 4.9 s.",
+  );
+  expect(sentencesOf(plain)).toEqual(
+    expect.arrayContaining([
+      "Two leaders: node-1, node-3. node-1 is the newer, and a replaced leader can't commit.",
+      "node-3 no longer claims to lead. node-1 leads.",
+    ]),
+  );
+});
+
+it("lets a restarted member wait for the first call of a leader that it has never heard", () => {
+  const sentences = sentencesOf(pfsd);
+  expect(sentences).toContain("host-1 has restarted in term 1, and waits for the leader.");
+  expect(sentences).not.toContain("host-1 is not answering the leader.");
+});
