@@ -2,7 +2,7 @@
  * Turns the demo's buttons into steps, for a simulated or a real cluster. The first press of a
  * button ends the script.
  */
-import type { DemoChoices, DemoCommand, DemoWrite } from "../../src/core/stream/protocol/index.ts";
+import type { DemoChoices, DemoCommand } from "../../src/core/stream/protocol/index.ts";
 import { DEMO_ACTIONS, MEMBER_ACTIONS, STORY_ACTIONS } from "../http/demo-command.ts";
 import type { DemoControls } from "../http/demo-requests.ts";
 import { clusterPlan, retryPlan } from "./cluster-plans.ts";
@@ -15,8 +15,6 @@ import { type DemoPlan, isPossible, memberOf, refused } from "./plan.ts";
 export interface DemoStage {
   cluster(): DemoCluster;
   perform(steps: readonly DemoStep[]): void;
-  /** The results of the user's last writes. Only a real cluster provides them. */
-  writes?(): readonly DemoWrite[];
 }
 
 const SCRIPTED_CRASH = "crashed by the demo’s script";
@@ -56,10 +54,7 @@ export class DemoDirector {
 
   controlsFor(stage: DemoStage): DemoControls {
     return {
-      choices: () => {
-        const writes = stage.writes?.();
-        return { ...this.#choices(stage.cluster()), ...(writes && { writes }) };
-      },
+      choices: () => this.#choices(stage.cluster()),
       perform: (command) => {
         const plan = this.#plan(command, stage.cluster());
         const isDone = isPossible(plan);

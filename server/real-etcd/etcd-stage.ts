@@ -1,6 +1,5 @@
 /** Performs the demo's steps on a real etcd cluster. */
 import { canRetry } from "../../src/core/stream/clients/index.ts";
-import type { DemoWrite } from "../../src/core/stream/protocol/index.ts";
 import type { DemoStage } from "../demo/demo-director.ts";
 import { type NetworkStep, WHOLE_NETWORK, areLinked, networkAfter } from "../demo/demo-network.ts";
 import type { DemoCluster, DemoStep, ScriptLine } from "../demo/demo-script.ts";
@@ -57,10 +56,6 @@ export class EtcdStage implements DemoStage {
 
   perform(steps: readonly DemoStep[]): void {
     for (const step of steps) this.#perform(step, true);
-  }
-
-  writes(): readonly DemoWrite[] {
-    return this.#client.results.writes;
   }
 
   /**

@@ -33,7 +33,6 @@ export interface ClusterSurvey {
 }
 
 export interface CallFailure {
-  readonly text: string;
   /** etcd's own error, without the names of its packages. A timeout has none, as it says no cause. */
   readonly reason?: string;
   /**

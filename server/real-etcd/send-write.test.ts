@@ -3,7 +3,7 @@ import { fail } from "../../src/core/base/index.ts";
 import { sendWrite } from "./send-write.ts";
 
 const ATTEMPT = { id: 1, first: 1, serial: 1, key: "x", value: "1" };
-const QUOTA = { kind: "refused", text: "", reason: "database space exceeded" } as const;
+const QUOTA = { kind: "refused", reason: "database space exceeded" } as const;
 const RECEIPT = { key: "raftglass/1/serial-1", value: "1", revision: 2 };
 
 it.each([

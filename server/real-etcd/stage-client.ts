@@ -15,7 +15,6 @@ import { sendWrite } from "./send-write.ts";
 import type { WriteAttempt } from "./serial-numbers.ts";
 import type { WireEntry } from "./wire-decoder.ts";
 import { WriteOutcome } from "./write-outcome.ts";
-import { WriteResults } from "./write-results.ts";
 
 interface Call {
   readonly member: Member;
@@ -27,10 +26,9 @@ interface Call {
 type CallResult = Result<StoredRange, CallFailure>;
 type FindObstacle = (member: Member, kind: ClientRequest["kind"]) => RequestObstacle | undefined;
 
-const DOWN: CallFailure = { kind: "refused", text: "it is down" };
+const DOWN: CallFailure = { kind: "refused" };
 
 export class StageClient {
-  readonly results = new WriteResults();
   readonly #cluster: EtcdCluster;
   readonly #obstacleAt: FindObstacle;
   readonly #ticking = setInterval(() => this.#tick(), TICK_MS).unref();
@@ -85,9 +83,7 @@ export class StageClient {
     };
 
     const call = this.#list({ member, request, write });
-    if (isByUser) this.results.note(attempt, member.place.name);
     const result = await this.#send(call, (client) => sendWrite(client, attempt));
-    if (isByUser) this.results.note(attempt, member.place.name, result);
     if (result.ok) write.onReceipts(result.value.pairs);
     this.#publish();
   }

@@ -150,9 +150,6 @@ it.concurrent("tells a write that commits after all, and its retries", async (co
 it.concurrent("follows what others write, a handover and a freeze", async (context) => {
   const { expect } = context;
   const { cluster, demo, press, until, shown, untilAllHold } = await openDemo(context);
-  expect(demo.choices().writes).toEqual([
-    { id: 1, sentence: "x = 1 is committed.", isPending: false, isCommitted: true },
-  ]);
   const leader = cluster.leader!;
   await etcdctl(leader, ["txn"], 'value("x") = "0"\n\nput x A\n\nput x B\n\n');
   await expect(etcdctl(leader, ["put", "x", "99", "--lease=1234"])).rejects.toThrow("lease");

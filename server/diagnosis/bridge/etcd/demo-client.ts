@@ -94,21 +94,17 @@ async function callOver(rpc: GrpcClient, method: Method, request: object): Promi
 }
 
 function failureOf(reply: GrpcReply): CallFailure {
-  const { text, kind, isFromEtcd } = grpcRefusal(reply);
+  const { kind, isFromEtcd } = grpcRefusal(reply);
   if (isFromEtcd !== true && OF_LIBRARY.has(reply.status)) {
-    return { text, kind: kind === "timeout" || kind === "refused" ? kind : "unknown" };
+    return { kind: kind === "timeout" || kind === "refused" ? kind : "unknown" };
   }
 
   const why = displayText(reply.statusText, MAX_TEXT_LENGTH);
-  if (why.includes("timed out")) return { text: why, kind: "timeout" };
+  if (why.includes("timed out")) return { kind: "timeout" };
   const isRefused = REFUSALS.has(reply.status) || why === DROPPED;
-  return {
-    text: why,
-    kind: isRefused ? "refused" : "error",
-    reason: why.replace(PACKAGE_NAMES, ""),
-  };
+  return { kind: isRefused ? "refused" : "error", reason: why.replace(PACKAGE_NAMES, "") };
 }
 
 function understood(range: StoredRange | undefined): Result<StoredRange, CallFailure> {
-  return range ? ok(range) : fail({ text: "its answer can't be read", kind: "unknown" });
+  return range ? ok(range) : fail({ kind: "unknown" });
 }

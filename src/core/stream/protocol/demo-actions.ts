@@ -45,16 +45,4 @@ export interface DemoChoices {
   readonly sentence?: string;
   /** The name of the member that `restart` would start. */
   readonly lastCrashed?: string | undefined;
-  /** The last writes that the demo's buttons made. Present only if the demo runs a real cluster. */
-  readonly writes?: readonly DemoWrite[];
-}
-
-export interface DemoWrite {
-  readonly id: number;
-  /** What the client knows so far about the write's outcome, as a sentence. */
-  readonly sentence: string;
-  /** The client still waits for an answer. */
-  readonly isPending: boolean;
-  /** The cluster has confirmed the write. */
-  readonly isCommitted: boolean;
 }
