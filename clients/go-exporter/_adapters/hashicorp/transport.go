@@ -255,24 +255,21 @@ func voteFields(message any) func() Fields {
 }
 
 // KeepPreVote returns the transport for hashicorp/raft 1.7 and later, which has pre-vote if the inner
-// one has. method is always raft.WithPreVote.RequestPreVote.
+// one has. method is always raft.WithPreVote.RequestPreVote. The function is generic so that this
+// file also compiles with older versions of hashicorp/raft, which lack the types.
 func KeepPreVote[Inner, Args, Reply any](t *Transport, method func(Inner, raft.ServerID, raft.ServerAddress, *Args, *Reply) error) raft.Transport {
 	inner, ok := any(t.Transport).(Inner)
 	if !ok {
 		return t
 	}
-	return WithPreVote(t, func(id raft.ServerID, target raft.ServerAddress, args *Args, reply *Reply) error {
-		return method(inner, id, target, args, reply)
-	})
-}
-
-// WithPreVote adds the method that hashicorp/raft looks for from version 1.7 on. It is generic so
-// that this file also compiles with older versions, which lack the types.
-func WithPreVote[Args, Reply any](t *Transport, send func(raft.ServerID, raft.ServerAddress, *Args, *Reply) error) raft.Transport {
 	t.hasPreVote = true
+	send := func(id raft.ServerID, target raft.ServerAddress, args *Args, reply *Reply) error {
+		return method(inner, id, target, args, reply)
+	}
 	return preVoteTransport[Args, Reply]{t, send}
 }
 
+// preVoteTransport adds the method that hashicorp/raft looks for from version 1.7 on.
 type preVoteTransport[Args, Reply any] struct {
 	*Transport
 	send func(raft.ServerID, raft.ServerAddress, *Args, *Reply) error
