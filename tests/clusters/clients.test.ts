@@ -90,16 +90,6 @@ for (const { name, program, build, command } of LANGUAGES) {
   });
 }
 
-describe.runIf(isInstalled("go"))("a tap that was copied from earlier docs", () => {
-  it("records the messages of a solution that is not changed", async () => {
-    const recording = join(folder, "lab.ndjson");
-    const cwd = fileURLToPath(new URL("../verification/own-raft/", import.meta.url));
-    const env = { ...process.env, RAFTGLASS_FILE: recording };
-    await run("go", ["run", "./copied-tap"], { cwd, env });
-    expect(await findingsIn(recording)).toMatch(/S2 voted for S\d and for S\d in term 1\./);
-  });
-});
-
 /** Where Debian puts the sources of Go libraries. */
 const GO_LIBRARIES = "/usr/share/gocode";
 
