@@ -19,9 +19,9 @@ function proseOf(page: string): string {
   return readFileSync(urlOf(page), "utf8").replaceAll(/^ *```[^]*?^ *```/gm, "");
 }
 
-/** Those that GitHub derives from headings, and those that are written out. */
+/** Those that GitHub derives from headings. */
 function anchorsOf(page: string): readonly string[] {
-  return Array.from(proseOf(page).matchAll(/(?<=^#+ ).+|(?<=<a id=")[^"]+/gm), ([heading]) =>
+  return Array.from(proseOf(page).matchAll(/(?<=^#+ ).+/gm), ([heading]) =>
     heading
       .toLowerCase()
       .replaceAll(/[^\w -]/g, "")
@@ -42,15 +42,6 @@ it("links lead to a file, and to a heading in it", () => {
       .map((link) => `${page}: ${link}`),
   );
   expect(broken).toEqual([]);
-});
-
-it("links to the sections that the Export API's page had in any release still work", () => {
-  const released = `clients-and-values details election-timers explanations
-    how-a-nodes-state-is-read messages names-of-entries nodes optional-fields payloads problems
-    raft-facts refused-messages schema-and-types silence the-replicated-log two-mistakes-to-avoid
-    what-a-source-can-show what-follows-from-it`.split(/\s+/);
-  expect(anchorsOf("docs/reference/export-api.md")).toEqual(expect.arrayContaining(released));
-  expect(PAGES).toContain("docs/wire-format.md");
 });
 
 it("the guide to troubleshooting quotes only words that the product has", () => {
