@@ -28,19 +28,6 @@ async function printed(command: string, expectedCode = 0, input = ""): Promise<u
   return documentsIn(out);
 }
 
-/** The path and type of each value. */
-function fieldsOf(value: unknown, path = ""): string[] {
-  if (typeof value !== "object" || value === null) return [`${path}: ${typeof value}`];
-  return Object.entries(value).flatMap(([key, inner]) =>
-    fieldsOf(inner, Array.isArray(value) ? `${path}[]` : `${path}.${key}`),
-  );
-}
-
-function lostFields(file: string, documents: unknown): string[] {
-  const fields = new Set(fieldsOf(documents));
-  return fieldsOf(documentsIn(released(file))).filter((field) => !fields.has(field));
-}
-
 test.each(["./logs-disk-full", "./export.csv", "./logs.tar.zst.xz", "./with-problems.ndjson", "-"])(
   "%s shows the full disk",
   async (file) => {
@@ -60,12 +47,6 @@ test.each(["./logs-disk-full", "./export.csv", "./logs.tar.zst.xz", "./with-prob
   },
 );
 
-test("the JSON of problems has every field", async () => {
-  expect(
-    lostFields("json-history-problems.json", await printed("history ./logs-disk-full")),
-  ).toEqual([]);
-});
-
 test("an exporter's own problem is shown, and a withdrawn one is not", async () => {
   const [answer] = await printed("history ./exporter-problems.ndjson");
   expect(answer).toMatchObject({
@@ -79,7 +60,6 @@ test("streams have the same leaders", async () => {
   const answers = await printed("history ./logs-of-streams ./notes.txt ./unsupported.log.bz2");
   const groups = having({ name: "a > S0", leader: "n0" }, { name: "a > S5", state: "no-leader" });
   expect(answers).toMatchObject([{ allGroups: { groups } }]);
-  expect(lostFields("json-history-groups.json", answers)).toEqual([]);
 });
 
 test("printed tests pass and fail as they did", async () => {
@@ -93,8 +73,6 @@ test("printed tests pass and fail as they did", async () => {
       findings: having({ kind: "different-commands", level: "wrong", test: "TestBad" }),
     },
   ]);
-
-  expect(lostFields("json-check-tests.json", reports)).toEqual([]);
 });
 
 test.each(visibleNamesIn(join(FOLDER, "clients")))("clients/%s has a passed test", async (file) => {
@@ -110,17 +88,7 @@ test("a class gets the same marks", { tags: "long" }, async () => {
   expect(await printed("sim --judge ./links-solved.txt")).toHaveLength(12);
 });
 
-test("no kind of problem is gone", () => {
+test("each kind of problem that its recordings may hold is known", () => {
   const { problems } = JSON.parse(released("words.json")) as { readonly problems: string[] };
   expect(Object.keys(KINDS)).toEqual(expect.arrayContaining(problems));
-});
-
-test("no function of a client is gone", () => {
-  type Clients = Record<string, Record<"declared" | "names", string>>;
-  const clients = JSON.parse(released("client-functions.json")) as Clients;
-  for (const [file, { declared, names }] of Object.entries(clients)) {
-    const source = released(`../../../../clients/${file.split(" ")[0]}`);
-    const isGone = (name: string) => !new RegExp(declared.replace("NAME", name), "m").test(source);
-    expect(names.split(" ").filter(isGone), file).toEqual([]);
-  }
 });

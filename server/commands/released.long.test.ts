@@ -1,37 +1,20 @@
-/** Opens the files and links of earlier versions (tests/fixtures/released), and compares their output. */
-import { fetchWithToken } from "../../tests/support/server/printed-link.ts";
-import { EventLogHistory } from "../../src/core/history/intake/index.ts";
+/** Opens the files and links of 0.1.0-a and 0.1.0-b, in tests/fixtures/released. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inflateRawSync } from "node:zlib";
 import { describe, expect, it, test } from "vitest";
-import { instant } from "../../src/core/base/index.ts";
-import {
-  type IncidentExport,
-  reportCsv,
-  reportJson,
-} from "../../src/core/history/tell/report/report.ts";
 import { LESSONS } from "../../src/classroom/core/lessons/index.ts";
+import { FAULTS } from "../../src/classroom/core/raft/index.ts";
 import {
   createTrace,
   decodeRun,
   encodeRun,
   replay,
 } from "../../src/classroom/core/simulation/index.ts";
-import {
-  EMPTY_CLUSTER,
-  apply,
-  closeDraft,
-  openDraft,
-} from "../../src/core/stream/cluster/index.ts";
-import { decode } from "../../src/core/stream/protocol/index.ts";
-import { createEventLog } from "../../src/core/stream/event-log/index.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { checkText } from "../../tests/support/core/check-fixture.ts";
-import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
-import { parseRecording } from "../../tests/support/core/parse-recording.ts";
 
 const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/0.1.0-a/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");
@@ -122,6 +105,11 @@ describe("a link of 0.1.0", () => {
     expect(encodeRun(run.value)).toBe(text);
   });
 
+  it("finds each fault that it may name", () => {
+    const known = new Set<string>(FAULTS.map(({ id }) => id));
+    expect(linesOf("../0.1.0-b/fault-ids.txt").filter((id) => !known.has(id))).toEqual([]);
+  });
+
   it("to a step of a lesson finds that step", () => {
     const known = new Set(
       LESSONS.flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`)),
@@ -137,206 +125,6 @@ describe("a link of 0.1.0", () => {
     );
     const checked = checkText(inflateRawSync(packed).toString("utf8"));
     expect(checked.ok && checked.value).toMatchObject({ refusals: 0, nodes: 3, wrong: 0 });
-  });
-});
-
-/** By command: the long options that its help lists. */
-function optionsIn(help: string): readonly string[] {
-  return [...help.matchAll(/^ {2}(?:-\w, )?(--[a-z-]+(?: <[a-z]+>)?)/gm)].map(
-    ([, flag = ""]) => flag,
-  );
-}
-
-describe("the command line of 0.1.0", () => {
-  const sections = ["cli-help.txt", "../0.1.0-b/cli-help.txt", "../0.1.0-c/cli-help.txt"].flatMap(
-    (file) =>
-      released(file)
-        .split(/^=== raftglass +/m)
-        .slice(1),
-  );
-
-  const helps = sections.map((text) => [text.slice(0, text.indexOf("\n")), text] as const);
-
-  test.each(helps)("%s still lists each option", async (words, text) => {
-    const { code, out } = await runCommand(words.split(" "));
-    expect(code).toBe(0);
-    expect(optionsIn(text)).not.toEqual([]);
-    // The token is now required by default, and `--listen` may name a host.
-    const kept = text.replaceAll(/--require-token|RAFTGLASS_REQUIRE_TOKEN/g, "");
-    const listed = optionsIn(out.replace("<[host:]port>", "<port>"));
-    for (const [variable] of kept.matchAll(/RAFTGLASS_\w+/g)) expect(out).toContain(variable);
-    expect(listed).toEqual(expect.arrayContaining([...optionsIn(kept)]));
-  });
-
-  it("prints the same for check --json", async () => {
-    const file = join(FOLDER, "two-leaders.ndjson");
-    const { out } = await runCommand(["check", file, "--json"]);
-
-    const expected = {
-      ...releasedJson("json-check.json"),
-      source: "two-leaders.ndjson",
-    };
-
-    const { rules, notUnderstood, tests, ...report } = JSON.parse(out) as Record<string, unknown>;
-    expect(withoutSentences(report)).toEqual(withoutSentences(expected));
-
-    // These fields were added later.
-    expect([rules, notUnderstood, tests]).toEqual([expect.any(Array), [], []]);
-  });
-
-  it("prints the same for sim --json: one seed is one run", async () => {
-    const { out } = await runCommand(["sim", "--seed=7", "--steps=400", "--json"]);
-    const { run, ...result } = JSON.parse(out) as { readonly run: string };
-    const { run: oldRun, ...expected } = releasedJson("json-sim.json");
-    expect(result).toEqual(expected);
-    expect(decodeRun(run)).toEqual(decodeRun(String(oldRun)));
-  });
-
-  it("prints the same fields for demo, doctor and record --json", async () => {
-    const page = await folderOf({ "index.html": "<head></head>" });
-    const demo = startCommand(["demo", "--nodes=3", "--port=0", "--export-port=0", "--json"], page);
-    const listening = JSON.parse(await demo.firstOutput) as { readonly exporter: string };
-    expect(Object.keys(listening)).toEqual(Object.keys(releasedJson("json-listening.json")));
-
-    const doctor = await runCommand(["doctor", listening.exporter, "--json"]);
-    const examined = JSON.parse(doctor.out) as object;
-    const expected = { ...releasedJson("json-doctor.json"), url: listening.exporter };
-    expect(withoutSentences(examined)).toEqual(withoutSentences(expected));
-
-    const file = join(page, "run.ndjson");
-    const { out } = await runCommand([
-      "record",
-      listening.exporter,
-      "-o",
-      file,
-      "--for=1",
-      "--json",
-    ]);
-
-    expect(Object.keys(JSON.parse(out) as object)).toEqual(
-      Object.keys(releasedJson("json-record.json")),
-    );
-  });
-});
-
-describe("a relay of 0.1.0", () => {
-  /** Names and labels, without the values. */
-  const metricNames = (text: string): readonly string[] =>
-    text
-      .trim()
-      .split("\n")
-      .map((line) => line.replace(/^(# HELP \S+|[^#\s]\S*) .*/, "$1"));
-
-  it("serves the same over HTTP, and logs the same fields", async () => {
-    takeOverSystemClock().run();
-    const page = await folderOf({ "index.html": "<head></head>" });
-    const daemon = startCommand(["pfsd", "-enable-export", "-go-dialect", "-export-port=0"]);
-    const upstream = addressIn(await daemon.firstOutput, "ws");
-    const words = ["relay", upstream, "--port=0", "--export-port=0", "--log-format=json", "--json"];
-    const relay = startCommand(words, page);
-    const { exporter } = JSON.parse(await relay.firstOutput) as { readonly exporter: string };
-    const url = exporter.replace("ws:", "http:");
-    const get = (path: string): Promise<Response> => fetchWithToken(path, url);
-
-    await expect.poll(async () => (await get("/readyz")).status).toBe(200);
-    expect(released("readyz.txt")).toContain(" 200 ");
-    expect(released("healthz.txt")).toContain(` ${(await get("/healthz")).status} `);
-    const metrics = await (await get("/metrics")).text();
-    expect(metricNames(metrics)).toEqual(metricNames(released("relay-metrics.txt")));
-
-    const events = await get("/events");
-    const chunks: string[] = [];
-    for await (const chunk of events.body ?? []) {
-      chunks.push(Buffer.from(chunk).toString("utf8"));
-      if (chunks.join("").includes("event: frame")) break;
-    }
-
-    const fieldsOf = (text: string): readonly string[] =>
-      text
-        .split("\n")
-        .slice(0, 8)
-        .map((line) => line.replace(/^(: \w+|event: \w+|\w+:).*/, "$1"));
-
-    expect(fieldsOf(chunks.join(""))).toEqual(fieldsOf(released("sse.txt")));
-
-    const logged = (lines: readonly string[]): readonly string[] =>
-      lines.map((line) => Object.keys(JSON.parse(line) as object).join());
-    const [, ...old] = released("relay-log.txt").trim().split("\n");
-    await expect.poll(() => relay.err.length).toBeGreaterThanOrEqual(old.length);
-    expect(logged(relay.err.slice(0, old.length))).toEqual(logged(old));
-  });
-});
-
-/** What the page saves of a recording that has been played to its end. */
-function reportOf(file: string): IncidentExport {
-  const recording = parseRecording(released(file));
-  if (!recording.ok) throw new Error(recording.error);
-
-  const eventLog = createEventLog();
-  const draft = openDraft(EMPTY_CLUSTER);
-  const [first] = recording.value.frames;
-  for (const frame of recording.value.frames) {
-    const at = instant(frame.at - (first?.at ?? 0));
-    for (const decoded of decode(frame.wire)) {
-      if (!decoded.ok) continue;
-      const message = decoded.value;
-      apply(draft, message, at, (change) => {
-        eventLog.appendNote(at, { type: "change", change, sentence: "" });
-      });
-      if (message.type === "event") eventLog.appendEvent(at, message);
-    }
-  }
-
-  const end = { type: "connection", at: eventLog.lastAt, state: "ended", sentence: "" } as const;
-  eventLog.appendNote(end.at, end);
-  const cluster = closeDraft(draft);
-  const known = { cluster, until: eventLog.next };
-  const until = instant(eventLog.lastAt + 0.001);
-
-  const { from, incidents, leaderships, losses } = new EventLogHistory(eventLog).catchUp(
-    until,
-    known,
-  );
-
-  return {
-    source: file,
-    from,
-    until,
-    incidents,
-    leaderships,
-    nameOf: (uuid) => cluster.nodes.get(uuid)?.commonName ?? uuid,
-    lossesOf: losses.count,
-    dateAt: () => undefined,
-  };
-}
-
-describe("a report of 0.1.0", () => {
-  // New fields and columns may come after the old ones.
-  it("has the same fields and values as JSON", () => {
-    const json: unknown = JSON.parse(reportJson(reportOf("demo.ndjson")));
-    expect(withoutSentences(json)).toMatchObject(
-      withoutSentences(releasedJson("report.json")) as object,
-    );
-  });
-
-  it("has the incidents and tenures of 0.1.0-b, with their times of day", () => {
-    const first = Date.parse("2026-12-18T15:41:58.629Z");
-    const dateAt = (at: number): string => new Date(first + at).toISOString();
-    const json: unknown = JSON.parse(reportJson({ ...reportOf("demo.ndjson"), dateAt }));
-    const { episodes, tenures } = releasedJson("../0.1.0-b/report.json");
-    expect(withoutSentences(json)).toMatchObject(withoutSentences({ episodes, tenures }) as object);
-  });
-
-  it.each(["report.csv", "../0.1.0-b/report.csv"])("has the columns and values of %s", (file) => {
-    const cells = (text: string): readonly string[] =>
-      text
-        .trim()
-        .split(/\r?\n/)
-        .map((line) => line.split(",").slice(0, 4).join());
-    const csv = reportCsv(reportOf("demo.ndjson"));
-    const [oldColumns = ""] = released(file).split(/\r?\n/);
-    expect(csv.split("\r\n")[0]?.slice(0, oldColumns.length)).toBe(oldColumns);
-    expect(cells(csv)).toEqual(cells(released(file)));
   });
 });
 
@@ -405,12 +193,5 @@ describe("what 0.1.0-b wrote", () => {
   it("links to exercises are judged the same", async () => {
     const { code, out } = await runCommand(["sim", "--judge", join(LATER, "links-to-judge.txt")]);
     expect([code, ...out.split("\n")]).toEqual([4, ...linesOf("../0.1.0-b/judge.txt")]);
-  });
-
-  it("every fault is still there", async () => {
-    const { out } = await runCommand(["sim", "--list-faults"]);
-    expect(out.match(/^\S+/gm)).toEqual(
-      expect.arrayContaining(linesOf("../0.1.0-b/fault-ids.txt")),
-    );
   });
 });

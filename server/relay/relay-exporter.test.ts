@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { createPacketReader } from "../../src/core/stream/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
@@ -270,6 +271,16 @@ describe("over plain HTTP a relay", () => {
         /^(# (HELP|TYPE) \S+ .+|raftglass_relay_[a-z_]+(\{[a-z]+="[^"]+"\})? [0-9.e+-]+)$/,
       );
     }
+  });
+
+  it("has the metrics that the manual lists, and no other", async () => {
+    const manual = readFileSync("docs/reference/relay.md", "utf8");
+    const [, list = ""] = /prefix `raftglass_relay_`:\n\n([^]*?)\n\n/.exec(manual) ?? [];
+    const { relay } = await relayed();
+    const text = await (await ask(relay, "/metrics")).text();
+    expect(text.match(/(?<=^# TYPE raftglass_relay_)\w+/gm)?.toSorted()).toEqual(
+      list.match(/(?<=[- ] `|, `)\w+/g)!.toSorted(),
+    );
   });
 
   it("tells the stream as server-sent events, which resume", async () => {

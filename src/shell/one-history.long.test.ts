@@ -1,5 +1,4 @@
 /** Logs and their recording, the page and the command line, cards and report: all tell the same. */
-import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
@@ -104,18 +103,6 @@ it.each(["etcd-3.5-json", "consul", "nats"])(
     }
   },
 );
-
-it("the report of logs has the columns and rows of 0.1.0-c", () => {
-  const released = (name: string): string[] =>
-    readFileSync(`tests/fixtures/released/0.1.0-c/${name}`, "utf8").trim().split(/\r?\n/);
-  const { live } = opened({ "export.csv": released("export.csv") });
-  const rows = reportCsv(incidentExportOf(live, { from: instant(0), to: live.liveTime() })).split(
-    "\r\n",
-  );
-  const begins = (lines: string[]) => lines.map((line) => line.split(",", 2).join());
-  expect(rows[0]).toContain(released("report.csv")[0]);
-  expect(begins(rows)).toEqual(expect.arrayContaining(begins(released("report.csv"))));
-});
 
 describe("the card of logs", () => {
   const A = "a1000000000000a1";

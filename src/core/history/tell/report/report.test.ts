@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { instant } from "../../../base/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
@@ -43,6 +44,16 @@ describe("the report as a file", () => {
       ["gap", "8000", "", "2000"],
       [""],
     ]);
+  });
+
+  test("has the columns and fields that the manual shows", () => {
+    const manual = readFileSync("docs/reference/json.md", "utf8");
+    const [columns] = reportCsv(report).split("\r\n");
+    expect(manual).toContain(`the columns \`${columns}\``);
+
+    const [example = ""] = /\{"format": "raftglass-report"[^`]+/.exec(manual) ?? [];
+    const fieldsIn = (json: string): string[] => Object.keys(JSON.parse(json) as object);
+    expect(fieldsIn(reportJson(report))).toEqual(expect.arrayContaining(fieldsIn(example)));
   });
 
   test("a name is no formula and breaks no cell", () => {
