@@ -125,6 +125,19 @@ describe("raftglass sim", () => {
     expect(await runCommand(command.split(" "))).toEqual({ code, out, err });
   });
 
+  it.each([
+    ["!3,", []],
+    ["!3,", ["--rules", "figure-2"]],
+    ["!2,", ["--rules", "hybrid"]],
+    ["!1,", ["--rules", "etcd"]],
+  ])("makes a run that begins with %s for %j, and replays it so", async (version, rules) => {
+    const words = ["sim", "--faults", "votes-twice", "--nodes", "3", "--json", ...rules];
+    const { out, err } = await runCommand(words);
+    expect(out).toContain(`"run":"${version}`);
+    const command = /Replay it with: raftglass (.*)$/m.exec(err)?.[1] ?? "";
+    expect((await runCommand([...command.split(" "), "--json"])).out).toBe(out);
+  });
+
   it("has another word when a rule is broken and nothing falls", async () => {
     const words = ["sim", "--faults", "two-changes-at-once", "--steps", "500"];
     const { code, err } = await runCommand(words);

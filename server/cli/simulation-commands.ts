@@ -1,5 +1,5 @@
 /** Declares the commands that simulate a cluster without a page: `pfsd` and `sim`. */
-import { type Command, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { PfsdFlags } from "../commands/pfsd.ts";
 import type { SimFlags } from "../commands/sim.ts";
 import { PFSD_EXAMPLES, SIM_EXAMPLES } from "../shared/help.ts";
@@ -55,10 +55,9 @@ export function addSim(program: Command, { io, ended }: CommandContext): void {
         .default(none, "none"),
     )
     .addOption(
-      new Option("--rules <name>", "figure-2: the Raft paper's; paper: those with etcd's RPCs")
-        .choices(["etcd", "figure-2", "paper"])
-        // The default must stay etcd's rules, or the hash of each seed would change.
-        .default("etcd"),
+      new Option("--rules <name>", "figure-2 (the Raft paper's), hybrid (with etcd's RPCs) or etcd")
+        .argParser(parseRules)
+        .default("figure-2"),
     )
     .option("--list-faults", "print the rules that can be switched off")
     .option(
@@ -85,4 +84,14 @@ export function fromGoFlags(words: readonly string[]): readonly string[] {
     if (/^=(1|t|true)$/i.test(value)) return [`--${name}`];
     return /^=(0|f|false)$/i.test(value) ? [] : [`--${name}${value}`];
   });
+}
+
+function parseRules(word: string): SimFlags["rules"] {
+  if (word === "figure-2" || word === "hybrid" || word === "etcd") return word;
+
+  throw new InvalidArgumentError(
+    word === "paper"
+      ? "Use figure-2 for the Raft paper's rules, or hybrid for those with etcd's RPCs, which had this name."
+      : "Use figure-2, hybrid or etcd.",
+  );
 }

@@ -91,6 +91,11 @@ describe("a link of 0.1.0", () => {
     expect(run.ok && encodeRun(run.value)).toBe(text);
   });
 
+  it("has the hash that sim gives by etcd's rules", async () => {
+    const { out } = await runCommand(["sim", "--seed=7", "--steps=400", "--rules=etcd"]);
+    expect(out).toBe(releasedJson("json-sim.json")["hash"]);
+  });
+
   const runs = released("runs.ndjson")
     .trim()
     .split("\n")
@@ -173,7 +178,7 @@ describe("what 0.1.0-b wrote", () => {
     ["json-history-group.json", "history ./logs-of-a-queue", 0],
     ["json-history-recording.json", "history ./from-logs.ndjson", 0],
     ["json-history-recording.json", "history ./from-logs.ndjson.gz", 0],
-    ["json-sim-paper.json", "sim --rules paper --seed 7 --steps 400", 0],
+    ["json-sim-paper.json", "sim --rules hybrid --seed 7 --steps 400", 0],
   ])("%s is still what `%s --json` prints", async (file, command, expectedCode) => {
     const words = command.split(" ").map((word) => word.replace("./", () => LATER));
     const { code, out } = await runCommand([...words, "--json"]);

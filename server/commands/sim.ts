@@ -19,11 +19,8 @@ import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { type SimulatedClusterFlags, faultySetup } from "../classroom/simulation/cluster-setup.ts";
 import { judgeExercises } from "./judge-exercises.ts";
 
-/**
- * Maps each value of `--rules` to the simulator's variant. Changing this would change released
- * hashes.
- */
-const RULES = { etcd: "etcd", paper: "hybrid", "figure-2": "paper" } as const;
+/** The simulator's variant for each value of `--rules`. */
+const RULES = { "figure-2": "paper", hybrid: "hybrid", etcd: "etcd" } as const;
 
 export interface SimFlags extends SimulatedClusterFlags {
   readonly steps: number;
@@ -100,7 +97,7 @@ function jsonLine({ seed, nodes, chaos, faults }: SimFlags, simulated: Simulatio
 function commandOf({ seed, nodes, faults, chaos, rules }: SimFlags, steps: number): string {
   const broken = faults.length === 0 ? "" : ` --faults ${faults.join(",")}`;
   const calm = chaos ? "" : " --no-chaos";
-  const byRules = rules === "etcd" ? "" : ` --rules ${rules}`;
+  const byRules = rules === "figure-2" ? "" : ` --rules ${rules}`;
   return `raftglass sim --seed ${seed} --steps ${steps} --nodes ${nodes}${broken}${calm}${byRules}`;
 }
 
