@@ -1,14 +1,14 @@
-/** The comparison with another commit can fail, and no entry of `accepted.json` excuses a false claim. */
+/** The score of the stories can fail, and the comparison with another commit finds differences. */
 import { describe, expect, it } from "vitest";
 import { verdictAt } from "../../support/verdicts.ts";
+import { breaksLimit } from "../limits.ts";
 import { type Answer, answerOf } from "./answer.ts";
 import { differencesOf } from "./differences.ts";
+import { failuresIn, figuresOf } from "./marks.ts";
 import type { Truth } from "./mistakes.ts";
 import { plainStreams } from "./plain-streams.ts";
-import { type Acceptance, reportOf } from "./report.ts";
-import { outdatedIn } from "./stored.ts";
+import { reportOf } from "./report.ts";
 
-const INPUT = "a story | a wording";
 const ELECTION = { winner: "b", at: "01-01T10:00:00.000Z", candidates: ["b"], votes: ["c for b"] };
 const HEALTHY: Answer = {
   exits: { status: 0, history: 0 },
@@ -32,7 +32,6 @@ const SOUND: Truth = {
   leaders: ["b"],
   candidates: ["b"],
   votes: ["c for b", "a against b"],
-  areRepliesUnsure: false,
 };
 const FAULTY: Truth = { ...SOUND, failed: ["a"] };
 
@@ -42,13 +41,6 @@ function withElection(changes: object): Answer {
 
 function kindsOf(before: Answer, after: Answer, truth?: Truth): readonly string[] {
   return differencesOf(before, after, truth).map(({ kind }) => kind);
-}
-
-/** Whether the change passes with an entry that lists all its kinds, and has these other fields. */
-function passes(before: Answer, after: Answer, truth: Truth, entry: Partial<Acceptance> = {}) {
-  const found = differencesOf(before, after, truth).map((each) => ({ ...each, input: INPUT }));
-  const kinds = found.map(({ kind }) => kind);
-  return reportOf(found, [{ reason: "Why.", kinds, inputs: [INPUT], ...entry }], 3).passes;
 }
 
 describe("the differences between two answers", () => {
@@ -95,12 +87,11 @@ describe("the differences between two answers", () => {
   });
 });
 
-describe("accepting a difference", () => {
+describe("the score of the stories", () => {
   const leaderless = { ...ALARMED, state: "no-leader", leaders: [] };
 
   it.each<[string, Answer, Answer, Truth]>([
     ["false alarm", HEALTHY, ALARMED, SOUND],
-    ["false alarm", HEALTHY, ALARMED, { ...SOUND, areRepliesUnsure: true }],
     ["false outage", ALARMED, { ...ALARMED, state: "no-writes" }, FAULTY],
     ["false blame", HEALTHY, ALARMED, { ...SOUND, failed: ["c"] }],
     ["false leader", HEALTHY, { ...HEALTHY, leaders: ["a"] }, SOUND],
@@ -120,45 +111,30 @@ describe("accepting a difference", () => {
       { ...leaderless, state: "unknown" },
       { ...FAULTY, leader: undefined },
     ],
-  ])("is impossible for a new %s", (kind, before, after, truth) => {
-    expect(kindsOf(before, after, truth)).toContain(`new: ${kind}`);
-    expect(passes(before, after, truth)).toBe(false);
+  ])("fails for a %s, which a comparison calls new", (kind, before, answer, truth) => {
+    const answered = { name: "a story | a wording", answer, truth };
+    expect(failuresIn(answered).map((failure) => failure.kind)).toContain(kind);
+    expect(figuresOf([answered]).some(breaksLimit)).toBe(true);
+    expect(kindsOf(before, answer, truth)).toContain(`new: ${kind}`);
   });
 
-  it("is needed and possible for a missed fault with sampled or guessed replies", () => {
-    const truth = { ...FAULTY, areRepliesUnsure: true };
-    expect(passes(ALARMED, DOUBTING, truth)).toBe(true);
-    expect(passes(ALARMED, DOUBTING, truth, { kinds: [] })).toBe(false);
+  it("passes a right answer, but not one that only says less", () => {
+    const fails = (answer: Answer): boolean =>
+      figuresOf([{ name: "a story | a wording", answer, truth: SOUND }]).some(breaksLimit);
+    const lesser = [DOUBTING, { ...HEALTHY, leaders: [] }, withElection({ votes: [] })];
+    expect(fails(HEALTHY)).toBe(false);
+    expect(lesser.map(fails)).toEqual([true, true, true]);
   });
 
-  it.each<[Partial<Acceptance>, boolean]>([
-    [{}, true],
-    [{ inputs: ["a story | *"] }, true],
-    [{ inputs: ["* | a wording"] }, true],
-    [{ inputs: ["* | *"] }, false],
-    [{ inputs: ["another story | *"] }, false],
-    [{ kinds: ["exit code of status 0 → 3"] }, false],
-    [{ reason: " " }, false],
-  ])("in which less is said, with %j: %s", (entry, expected) => {
-    expect(passes(HEALTHY, DOUBTING, SOUND, entry)).toBe(expected);
-  });
-
-  it("may cover all streams for a correction", () => {
-    expect(passes(ALARMED, HEALTHY, SOUND, { inputs: ["* | *"] })).toBe(true);
-  });
-});
-
-describe("the stored answers", () => {
-  it("must be renewed for a changed input or a new stream, but not for a new fixture", () => {
-    const stored = { commit: "c", names: ["same", "changed"], answers: { same: HEALTHY } };
-    const inputs = ["same", "changed", "fixture", "stream"].map((name) => ({
-      name,
-      files: [],
-      commands: [],
-      digest: name,
-      ...(name === "stream" && { truth: SOUND }),
-    }));
-    expect(outdatedIn(stored, inputs).map(({ name }) => name)).toEqual(["changed", "stream"]);
+  it("excuses a known mistake, but no other in that stream, and not once it is mended", () => {
+    const linesFor = (answer: Answer): readonly string[] =>
+      reportOf(
+        failuresIn({ name: "all stop during writes | sentences", answer, truth: FAULTY }),
+        1,
+      );
+    expect(linesFor(DOUBTING)).toEqual([]);
+    expect(linesFor(HEALTHY)[0]).toBe("fault called healthy (1 input)");
+    expect(linesFor(ALARMED)[0]).toContain("mended");
   });
 });
 

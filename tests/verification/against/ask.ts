@@ -15,7 +15,7 @@ const CACHE = "dist/against";
 const BATCH = 300;
 
 /** Answers, by the digests of their inputs. */
-export type Answers = Readonly<Record<string, Answer>>;
+type Answers = Readonly<Record<string, Answer>>;
 
 /** Asks the program that is built in the checkout `root`. */
 export async function askBuild(

@@ -2,17 +2,12 @@
 import type { Answer } from "./answer.ts";
 import { type Mistake, type Part, type Truth, mistakesIn } from "./mistakes.ts";
 
-export interface Difference {
+interface Difference {
   /** What changed and in which direction, without names or times. */
   readonly kind: string;
   readonly part: Part;
   readonly detail: string;
-  /** A new false claim or a newly missed fault. */
-  readonly isInexcusable?: boolean;
 }
-
-/** Begins the kind of a mistake that is no longer made. */
-export const CORRECTED = "corrected: ";
 
 type Item = Readonly<Record<string, string | number | readonly string[] | undefined>>;
 
@@ -34,12 +29,8 @@ export function differencesOf(before: Answer, after: Answer, truth?: Truth): rea
   });
 
   const judged = [
-    ...without(now, old).map((mistake) =>
-      mistake.isSilence && truth.areRepliesUnsure
-        ? differenceOf(mistake, "with sampled or guessed replies: ")
-        : { ...differenceOf(mistake, "new: "), isInexcusable: true },
-    ),
-    ...without(old, now).map((mistake) => differenceOf(mistake, CORRECTED)),
+    ...without(now, old).map((mistake) => differenceOf(mistake, "new: ")),
+    ...without(old, now).map((mistake) => differenceOf(mistake, "corrected: ")),
   ];
 
   return [...judged, ...plain.filter(({ part }) => !judged.some((each) => each.part === part))];

@@ -50,20 +50,19 @@ export function isInShare(name: string): boolean {
 }
 
 /** Writes the streams into `folder`. */
-export function inputsOf(
+export function streamInputs(
   seed: number,
   isWanted: (name: string) => boolean,
   folder: string,
-): readonly Input[] {
+): readonly Required<Input>[] {
   mkdirSync(folder, { recursive: true });
-  const streams = plainStreams(seed).flatMap(({ name, write }) => {
+  return plainStreams(seed).flatMap(({ name, write }) => {
     if (!isWanted(name)) return [];
     const { recording, truth } = write();
     const file = join(folder, `${name.replaceAll(/\W+/g, "-")}.ndjson`);
     writeFileSync(file, recording);
     return { ...inputOf(name, [file], OF_RECORDINGS), truth };
   });
-  return [...fixtureInputs().filter(({ name }) => isWanted(name)), ...streams];
 }
 
 export function fixtureInputs(): readonly Input[] {

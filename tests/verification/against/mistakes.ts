@@ -12,8 +12,6 @@ export interface Truth {
   readonly leaders: readonly string[];
   readonly candidates: readonly string[];
   readonly votes: readonly string[];
-  /** The replies are sampled, or can only be guessed. */
-  readonly areRepliesUnsure: boolean;
 }
 
 /** The part of an answer that a mistake or a difference is in. */
@@ -24,8 +22,6 @@ export interface Mistake {
   readonly part: Part;
   /** The member or vote that it is about. One such mistake doesn't excuse the next. */
   readonly about: string;
-  /** It is that a fault got no alarm. */
-  readonly isSilence: boolean;
 }
 
 /** The problems that blame their members. */
@@ -48,8 +44,8 @@ export function mistakesIn(answer: Answer, truth: Truth): readonly Mistake[] {
     ...ofVerdict("false alarm of check", isSound && exits["check"] === ALARM),
     ...ofVerdict("false outage", takesWrites && ["no-leader", "no-writes"].includes(state)),
     ...ofVerdict("missed loss of the leader", leader === undefined && state !== "no-leader"),
-    ...ofVerdict("missed fault", !isSound && !isAlarm, { isSilence: true }),
-    ...ofVerdict("fault called healthy", !isSound && exits["status"] === 0, { isSilence: true }),
+    ...ofVerdict("missed fault", !isSound && !isAlarm),
+    ...ofVerdict("fault called healthy", !isSound && exits["status"] === 0),
     ...untrue("false blame", "verdict", blamed, failed),
     ...untrue("false leader", "leaders", leaders, leader === undefined ? [] : [leader]),
     ...untrue("false leadership", "leaders", led, truth.leaders),
@@ -58,8 +54,8 @@ export function mistakesIn(answer: Answer, truth: Truth): readonly Mistake[] {
   ];
 }
 
-function ofVerdict(kind: string, isMade: boolean, { isSilence = false } = {}): readonly Mistake[] {
-  return isMade ? [{ kind, part: "verdict", about: "", isSilence }] : [];
+function ofVerdict(kind: string, isMade: boolean): readonly Mistake[] {
+  return isMade ? [{ kind, part: "verdict", about: "" }] : [];
 }
 
 function untrue(
@@ -69,5 +65,5 @@ function untrue(
   truth: readonly string[],
 ): readonly Mistake[] {
   const wrong = [...new Set(said)].filter((each) => !truth.includes(each));
-  return wrong.map((about) => ({ kind, part, about, isSilence: false }));
+  return wrong.map((about) => ({ kind, part, about }));
 }

@@ -70,7 +70,6 @@ function written(story: Story, wording: Wording, seed: number): ReturnType<Plain
       leaders: [...leaders],
       candidates: [...candidates],
       votes: [...votes],
-      areRepliesUnsure: story.isSampled || wording.isGuessed === true,
     },
   };
 }

@@ -19,22 +19,15 @@ export interface Story {
   readonly failed: (mock: Mock) => readonly number[];
   /** The story is told once in each of these. */
   readonly wordings: Wordings;
-  /** Only a sample of the replies is reported, or no calls that they could be paired with. */
-  readonly isSampled: boolean;
   /** Its election has a term. That is an extension, but without it `history` lists no votes. */
   readonly hasTerm?: boolean;
-  /** Its answer depends on every part of its wordings, so CI's share has it in each of them. */
+  /** Its answer depends on every part of its wordings, so the share has it in each of them. */
   readonly isAlwaysShared?: boolean;
 }
 
 const NO_LEADER = -1;
 /** The stories of elections begin shortly before the turn, which saves time. */
 const LATE_START_MS = TURN_MS - 20_000;
-const SAMPLED = new Set([
-  "a sample of replies",
-  "a random follower replies",
-  "one stops, only arrivals",
-]);
 
 const nobody = (): boolean => false;
 const everybody = (): boolean => true;
@@ -164,7 +157,6 @@ function stories(scripts: Scripts, failed: Story["failed"], wordings: Wordings):
     script,
     failed,
     wordings,
-    isSampled: SAMPLED.has(name),
   }));
 }
 

@@ -15,8 +15,6 @@ export interface Report {
 
 export interface Wording {
   readonly details: Readonly<Record<string, unknown>>;
-  /** Its replies are not named `NAME-reply`, so they can only be guessed. */
-  readonly isGuessed?: boolean;
   /** What is sent in place of a node's report. */
   readonly report?: (report: Report) => object;
   /** An update that is sent for each node once a second, made from its last report. */
@@ -46,10 +44,6 @@ function named(beat: string, write: string): Wording {
   const reply = (text: string): string =>
     (text.includes("~") ? text.replace("~", "-reply") : `${text}-reply`).replace("$to", "$from");
   return calls(call(beat), reply(beat), call(write), reply(write));
-}
-
-function guessed(...details: Parameters<typeof calls>): Wording {
-  return { ...calls(...details), isGuessed: true };
 }
 
 export const OF_CALLS: Wordings = {
@@ -92,11 +86,11 @@ export const OF_CALLS: Wordings = {
   ),
   "objects as text": named('{"op":"tick~","seq":$n}', '{"op":"store~","seq":$n}'),
   "camel case": calls("Heartbeat", "HeartbeatResponse", "AppendEntries", "AppendEntriesResponse"),
-  acks: guessed("heartbeat", "ack", "append_entries", "ack"),
-  "ping and pong": guessed("ping", "pong", "copy", "stored"),
-  "numbered operations": guessed("op-1", "op-2", "op-3", "op-4"),
-  "two words, no suffix": guessed("peer ping", "peer pong", "peer store", "peer stored"),
-  sentences: guessed(
+  acks: calls("heartbeat", "ack", "append_entries", "ack"),
+  "ping and pong": calls("ping", "pong", "copy", "stored"),
+  "numbered operations": calls("op-1", "op-2", "op-3", "op-4"),
+  "two words, no suffix": calls("peer ping", "peer pong", "peer store", "peer stored"),
+  sentences: calls(
     "$from sends a heartbeat to $to",
     "$from answers $to",
     "$from sends entry $n to $to",
@@ -201,7 +195,7 @@ export const OF_REPORTS: Wordings = {
   "blanks left out, at the leader": { details: {}, report: withoutBlank, isAtLeader: true },
   "blanks left out, with keep-alives": { details: {}, report: withoutBlank, repeat: keepAlive },
   "blanks left out, with guessed replies": {
-    ...guessed("ping", "pong", "copy", "stored"),
+    ...calls("ping", "pong", "copy", "stored"),
     report: withoutBlank,
     isAtLeader: true,
   },
