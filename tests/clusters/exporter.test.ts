@@ -165,16 +165,14 @@ it("keeps an unwatched election on every survivor, for viewers that ask", async 
   }
 });
 
-it("works beside released members, and compiles when copied over their files", async () => {
-  const releases = ["v020", "v030"] as const;
-  for (const release of releases) await cluster.buildReleased(release);
-  const oldest = await cluster.launch("ash", { program: "v020" });
-  const old = await cluster.launch("dogwood", { program: "v030" });
+it("works beside members of the previous release, and compiles over their files", async () => {
+  await cluster.buildPrevious();
+  const old = await cluster.launch("ash", { program: "previous" });
   const current = await cluster.launch("birch");
   const leaving = await cluster.launch("cedar");
   await current.ask("bootstrap");
   await cluster.leader();
-  const viewers = [await view(oldest), await view(old), await view(current)];
+  const viewers = [await view(old), await view(current)];
   for (const viewer of viewers) await agrees(viewer);
   await expect.poll(askLeader("commit")).toMatch(/^\d+$/);
   for (const viewer of viewers) await expect.poll(viewer.kinds).toContain("append-entries");
@@ -186,10 +184,7 @@ it("works beside released members, and compiles when copied over their files", a
   await cluster.kill(leaving);
   for (const viewer of viewers) await expect.poll(() => viewer.states()["cedar"]).toBe("inactive");
 
-  for (const release of releases) {
-    const folder = `${release}/vendor/exportapi`;
-    cluster.copy("dist/exporter/pfsd/exportapi", folder);
-    cluster.copy("dist/exporter/hashicorp", folder);
-    await cluster.go("build", "-o", "upgraded", release);
-  }
+  cluster.copy("dist/exporter/pfsd/exportapi", "previous/vendor/exportapi");
+  cluster.copy("dist/exporter/hashicorp", "previous/vendor/exportapi");
+  await cluster.go("build", "-o", "upgraded", "previous");
 });

@@ -64,11 +64,6 @@ func (w *waking) receive(c *cluster, id string, news peerNews) {
 			observation: observation{At: whileAsleep}, reporter: id, absence: news.absence, foundAt: news.at})
 		return
 	}
-	if r.Before == nil && len(r.Recent) == 0 && len(r.Observations) > 0 && !c.views[id].isReporting() {
-		// An exporter of 0.2.0 tells only its present state. An absence from before our sleep must
-		// not seem to have lasted until now.
-		r.Before = r.Observations[0].State
-	}
 	if r.Before != nil {
 		c.pending = append(c.pending, pendingItem{
 			observation: observation{At: whileAsleep, State: r.Before}, reporter: id, isFirst: true})

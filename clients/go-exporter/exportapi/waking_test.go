@@ -166,16 +166,6 @@ func TestOneFailedConnectionIsNoOutage(t *testing.T) {
 	c.wakeAll(t)
 }
 
-func TestAnOldAbsenceEndsWithTheFirstReportOfAnOldExporter(t *testing.T) {
-	m := newMerger()
-	m.views["b"].absence = unreachable
-	w := &waking{answeredAt: map[string]time.Duration{}}
-	first := &report{Observations: []observation{{At: time.Second, State: stateIn(Follower, 1)}}}
-	w.receive(m.cluster, "b", peerNews{at: time.Second, report: first, isFirst: true})
-	m.skipTo(whileAsleep)
-	expect(t, m.stateOf(m.views["b"], time.Second), Follower)
-}
-
 func TestAJoiningMemberIsAddedByItsName(t *testing.T) {
 	c := startSound(t, 2, func(follow follower) follower {
 		return func(ctx context.Context, peer Member, receive func([]byte)) error {

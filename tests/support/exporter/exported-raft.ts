@@ -1,7 +1,7 @@
 /** Real hashicorp/raft processes with the built exporter, for tests and the benchmark. */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { on, once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -13,11 +13,8 @@ import { WebSocket } from "ws";
 const GO_LIBRARIES = "/usr/share/gocode";
 /** No exporter listens on this port. */
 const NO_EXPORTER = "127.0.0.1:0";
-/** The files that the manual had owners copy, without the page, by the name of their program. */
-const RELEASES = {
-  v020: "tests/support/exporter/0.2.0.tar.gz",
-  v030: "tests/support/exporter/0.3.0.tar.gz",
-};
+/** The Go files of 0.9.0 that the manual has owners copy, without the page. */
+const PREVIOUS_RELEASE = "tests/support/exporter/previous-release.tar.gz";
 const NAMES = ["ash", "birch", "cedar", "dogwood", "elm"];
 /** How long the members get to apply a committed entry. */
 const APPLY_MS = 2_000;
@@ -77,19 +74,15 @@ export class ExportedRaft {
     return runGo([command, ...words], { cwd: this.folder, env });
   }
 
-  /** Builds the program `name`, whose exporter in src/NAME/vendor is that of the release. */
-  async buildReleased(name: keyof typeof RELEASES): Promise<void> {
-    const source = join(this.folder, "src", name);
-    const exporter = join(source, "vendor/exportapi");
-    this.copy("tests/support/exporter/member", name);
-    rmSync(join(source, "current.go"));
-    mkdirSync(exporter, { recursive: true });
-    await promisify(execFile)("tar", ["-xzf", RELEASES[name], "-C", exporter]);
-
-    // Its links can't be cut.
-    const dialWith = "package exportapi\nfunc (*Exporter) DialWith(any) {}\n";
-    writeFileSync(join(exporter, "dial.go"), dialWith);
-    await this.go("build", "-o", name, name);
+  /** Builds the program `previous`, whose exporter in src/previous/vendor is the previous release's. */
+  async buildPrevious(): Promise<void> {
+    const exporter = "previous/vendor/exportapi";
+    this.copy("tests/support/exporter/member", "previous");
+    rmSync(join(this.folder, "src/previous/current.go"));
+    this.copy("tests/support/exporter/exportapi", exporter);
+    const folder = join(this.folder, "src", exporter);
+    await promisify(execFile)("tar", ["-xzf", PREVIOUS_RELEASE, "-C", folder]);
+    await this.go("build", "-o", "previous", "previous");
   }
 
   /** Starts up to five members, and returns their leader. */

@@ -21,8 +21,8 @@ import (
 
 const secret = "top-secret-content"
 
-// configure is set by current.go, which is left out of a build with the released exporter.
-var configure = func(*exportapi.Transport, raft.LogStore, *exportapi.Options) {}
+// configure is set by current.go, which is left out of a build with the previous release's exporter.
+var configure = func(*exportapi.Transport, *raft.Config) {}
 
 type machine struct{}
 
@@ -51,7 +51,7 @@ func main() {
 	links := &network{Listener: listener}
 	tcp := raft.NewNetworkTransport(links, 3, 10*time.Second, io.Discard)
 	wrapped := exportapi.WrapTransport(config.LocalID, tcp)
-	wrapped.HeartbeatTimeout = config.HeartbeatTimeout
+	configure(wrapped, config)
 	wrapped.Exporter.DialWith(links.dialContext)
 	var transport raft.Transport = wrapped
 	isOff := len(os.Args) > 2
@@ -67,7 +67,8 @@ func main() {
 			address, _ := exporters.Load(peer.ID)
 			return fmt.Sprint(address)
 		}}
-		configure(wrapped, store, &options)
+		wrapped.Logs = store
+		options.Token = os.Getenv("EXPORT_TOKEN")
 		must(wrapped.Export(node, options))
 	}
 	fmt.Println(tcp.LocalAddr(), wrapped.Exporter.Address())
