@@ -12,15 +12,16 @@ import { SILENCE_LIMIT_MS, HANDSHAKE_MS, RelayedSocket } from "./relayed-socket.
 
 const URL = "ws://relay.example/?token=x";
 const STATE = '{"type":"state","data":{"nodes":[]}}';
+const exporter = { connected: true };
 const frames = (seq: number, ...texts: string[]): string =>
   writeFramesHeader(
     { epoch: "e", seq },
     texts.map(({ length }) => length),
   ) + texts.join("");
 const state = (seq: number, why: "joined" | "resumed" | "slow", dropped = 0): string =>
-  writeState({ epoch: "e", seq, why, dropped, text: STATE });
+  writeState({ epoch: "e", seq, why, dropped, text: STATE, exporter });
 
-function relayed(memory: RelayMemory = { isRelay: true }) {
+function relayed(memory: RelayMemory = { isRelay: true }, { notesLinks = false } = {}) {
   const environment = new FakeEnvironment();
   const calls: unknown[] = [];
   let socket: FakeSocket | undefined;
@@ -42,7 +43,7 @@ function relayed(memory: RelayMemory = { isRelay: true }) {
       onOpen: () => calls.push("opened"),
       onText: (wire) => calls.push(wire),
       onRefusal: ({ reason, sentence }) => calls.push(`${reason}: ${sentence}`),
-      onExporterLink: (link) => calls.push(link),
+      ...(notesLinks && { onExporterLink: (link) => calls.push(link) }),
       onClose: ({ code }) => calls.push(code),
     },
     memory,
@@ -78,7 +79,7 @@ describe("a connection to a relay", () => {
   });
 
   test("reports how old the relay's state is, and when the relay loses its exporter", () => {
-    const { calls, socket } = relayed();
+    const { calls, socket } = relayed({ isRelay: true }, { notesLinks: true });
     const at = { epoch: "e", seq: 1 };
     const joined = { ...at, why: "joined", dropped: 0, text: STATE } as const;
     const quiet = { connected: true, quietMs: 40_000, usualPauseMs: 500 };
@@ -107,7 +108,7 @@ describe("a connection to a relay", () => {
     const { calls, socket, memory } = relayed({ isRelay: true, position });
     socket.accept();
     expect(calls).toEqual([]);
-    socket.send(writeState({ epoch: "e", seq, why, dropped: 0, text: STATE }));
+    socket.send(writeState({ epoch: "e", seq, why, dropped: 0, text: STATE, exporter }));
     expect(calls).toEqual(["opened", ...texts]);
     expect(memory.position).toEqual({ epoch: "e", seq });
   });
@@ -119,7 +120,7 @@ describe("a connection to a relay", () => {
 
     for (let minute = 0; minute < 12; minute++) {
       environment.pass(5_000);
-      socket.send(writeBookmark({ epoch: "e", seq: 1 }));
+      socket.send(writeBookmark({ epoch: "e", seq: 1, exporter }));
     }
 
     expect(calls).toEqual(["opened", STATE]);
@@ -132,7 +133,7 @@ describe("a connection to a relay", () => {
   test.each([
     ["a gap", frames(6, "{}")],
     ["a frame again", frames(4, "{}")],
-    ["a bookmark of something else", writeBookmark({ epoch: "e", seq: 5 })],
+    ["a bookmark of something else", writeBookmark({ epoch: "e", seq: 5, exporter })],
     ["no packet", "{}"],
     ["a header that counts wrong", frames(5, "{}").replace("[2]", "[3]")],
   ])("breaks off at %s, says why, and asks for everything next time", (_, wire) => {
@@ -169,7 +170,7 @@ describe("a connection to a relay", () => {
   test("sends nothing after a handler closed it, and keeps its position", () => {
     const all = relayed({ isRelay: true, position: { epoch: "e", seq: 4 } });
     all.socket.accept();
-    all.socket.send(writeBookmark({ epoch: "e", seq: 4 }));
+    all.socket.send(writeBookmark({ epoch: "e", seq: 4, exporter }));
     const { calls } = all;
     const push = calls.push.bind(calls);
 

@@ -45,32 +45,26 @@ describe("a packet", () => {
         fc.string(),
         exporter,
         (at, why, dropped, text, link) => {
-          const state = { ...at, why, dropped, text };
-          const linked = { exporter: link };
-          const read = (wire: string): unknown => readPacket(wire);
-          expect(read(writeState(state))).toEqual({ ok: true, value: { type: "state", ...state } });
-
-          expect(read(writeState({ ...state, ...linked }))).toEqual({
-            ok: true,
-            value: { type: "state", ...state, ...linked },
-          });
-
-          expect(read(writeBookmark(at))).toEqual({ ok: true, value: { type: "bookmark", ...at } });
-          expect(read(writeBookmark({ ...at, ...linked }))).toEqual({
-            ok: true,
-            value: { type: "bookmark", ...at, ...linked },
-          });
+          const bookmark = { ...at, exporter: link };
+          const state = { ...bookmark, why, dropped, text };
+          expect([writeState(state), writeBookmark(bookmark)].map(readPacket)).toEqual([
+            { ok: true, value: { type: "state", ...state } },
+            { ok: true, value: { type: "bookmark", ...bookmark } },
+          ]);
         },
       ),
     );
   });
 
-  test("says nothing of the exporter that it can't mean", () => {
+  test("must say whether the exporter is connected, and may lack its figures", () => {
     const bookmark = (exporter: unknown): unknown =>
       readPacket(`${JSON.stringify({ type: "bookmark", epoch: "e", seq: 1, exporter })}\n`);
     const plain = { type: "bookmark", epoch: "e", seq: 1 };
-    for (const none of [null, 1, {}, { connected: "yes" }, { quietMs: 1 }]) {
-      expect(bookmark(none)).toEqual({ ok: true, value: plain });
+    for (const none of [undefined, null, 1, {}, { connected: "yes" }, { quietMs: 1 }]) {
+      expect(bookmark(none)).toEqual({
+        ok: false,
+        error: "The relay's frame says nothing of its exporter.",
+      });
     }
 
     for (const quietMs of [-1, "1", null]) {
@@ -133,11 +127,16 @@ describe("a position", () => {
   test("stands in a greeting, and in no exporter's frame", () => {
     const state = '{"type":"state","data":{"nodes":[]}}';
     const at = { epoch: "e.1", seq: 7 };
-    const greeting = writeGreeting({ ...at, dropped: 3, text: state });
+    const greeting = writeGreeting({
+      ...at,
+      dropped: 3,
+      text: state,
+      exporter: { connected: true },
+    });
     expect(positionOfGreeting(greeting)).toEqual(at);
 
     expect(JSON.parse(greeting)).toEqual({
-      relay: { protocol: "raftglass.v1", ...at, dropped: 3 },
+      relay: { protocol: "raftglass.v1", ...at, dropped: 3, exporter: { connected: true } },
       ...(JSON.parse(state) as object),
     });
 

@@ -19,7 +19,7 @@ export interface FramesPacket extends StreamPosition {
  */
 export type StateReason = "joined" | "resumed" | "lost" | "slow";
 
-/** The state of the relay's connection to its exporter. Older relays don't send it. */
+/** The state of the relay's connection to its exporter. */
 export interface ExporterLink {
   readonly connected: boolean;
   /** Milliseconds since its last frame; absent if none ever came. */
@@ -40,7 +40,7 @@ export interface StatePacket extends StreamPosition {
   /** Number of events that this viewer missed. */
   readonly dropped: number;
   readonly text: string;
-  readonly exporter?: ExporterLink;
+  readonly exporter: ExporterLink;
 }
 
 /**
@@ -48,7 +48,7 @@ export interface StatePacket extends StreamPosition {
  */
 export interface BookmarkPacket extends StreamPosition {
   readonly type: "bookmark";
-  readonly exporter?: ExporterLink;
+  readonly exporter: ExporterLink;
 }
 
 export type RelayPacket = FramesPacket | StatePacket | BookmarkPacket;
@@ -99,15 +99,16 @@ function packetOf(
   const [text, second] = texts;
   if (type === "frames" && text !== undefined) return ok({ type, ...position, texts });
 
-  const link = exporterLinkIn(header);
-  const exporter = link && { exporter: link };
-  if (type === "bookmark" && text === undefined) return ok({ type, ...position, ...exporter });
-
+  const isBookmark = type === "bookmark" && text === undefined;
   const isState = type === "state" && isWhy(why) && text !== undefined && second === undefined;
-  if (!isState) return fail("The relay's frame is of no kind that this page knows.");
+  if (!isBookmark && !isState) return fail("The relay's frame is of no kind that this page knows.");
+
+  const exporter = exporterLinkIn(header);
+  if (exporter === undefined) return fail("The relay's frame says nothing of its exporter.");
+  if (!isState) return ok({ type: "bookmark", ...position, exporter });
 
   const count = Number.isSafeInteger(dropped) ? Math.max(0, dropped as number) : 0;
-  return ok({ type, ...position, why, dropped: count, text, ...exporter });
+  return ok({ type, ...position, why, dropped: count, text, exporter });
 }
 
 /** Reads the state of the relay's connection to its exporter, if the header has it. */
