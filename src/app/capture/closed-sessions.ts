@@ -1,12 +1,12 @@
 /** The saved sessions that no tab writes any more: which of them are kept, and how one is read. */
-import { instant, sumOf } from "../../core/base/index.ts";
+import { instant } from "../../core/base/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../core/stream/recording/index.ts";
 import { hostAndPort } from "../sources/index.ts";
 import { captureText } from "./capture.text.ts";
 import { endedMark } from "./open-sessions.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import { gapLines, holdsFrame, isWhole, readStretches, unpackChunks } from "./saved-lines.ts";
-import { type SavedSession, type SessionStorage, sizeOfChunk } from "./session-storage.ts";
+import type { SavedSession, SessionStorage } from "./session-storage.ts";
 import type { SessionEnd } from "./session-writer.ts";
 import { TimeSlices } from "./time-slices.ts";
 
@@ -36,7 +36,7 @@ export async function keepClosedSessions(
   let total = 0;
   for (const session of closed.toSorted((a, b) => b.until - a.until)) {
     const { id, bytes } = session;
-    total += bytes ?? sumOf((await storage.chunks(id)).map(sizeOfChunk));
+    total += bytes;
     const isSpared = spared.includes(id) || open.has(endedMark(id));
     if (total <= KEPT_BYTES || kept.length === 0 || isSpared) {
       kept.push(session);
@@ -57,7 +57,7 @@ export async function readSession(
   const slices = new TimeSlices(() => performance.now());
   const stored = await storage.chunks(id).catch(() => []);
   const chunks = stored.filter(({ number }) => number < (end?.next ?? Infinity));
-  const texts = await unpackChunks(chunks, { start: from, until }, slices);
+  const texts = await unpackChunks(chunks, from, slices);
   if (end) texts.push({ number: end.next, text: end.unsaved, end: instant(until - from) });
   if (texts.every(({ text }) => text === "")) return undefined;
 

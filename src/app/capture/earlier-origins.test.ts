@@ -12,12 +12,13 @@ afterEach(() => vi.unstubAllGlobals());
 
 it("migrates only the chunks that lack the mark", async () => {
   const packed = new Uint8Array(gzipSync(LINE));
+  const chunk = { packed, letters: LINE.length, hasKeyframe: true, wall: 0, endsAt: 1 };
   const chunks = [
-    { number: 0, packed },
-    { number: 1, packed, explicitOrigins: true as const },
+    { ...chunk, number: 0 },
+    { ...chunk, number: 1, explicitOrigins: true as const },
   ];
 
-  const texts = await unpackChunks(chunks, { start: 0, until: 1 }, new TimeSlices(() => 0));
+  const texts = await unpackChunks(chunks, 0, new TimeSlices(() => 0));
   expect(texts.map(({ text }) => text.includes("madeBy"))).toEqual([true, false]);
 });
 
@@ -43,7 +44,7 @@ it("migrates only a resume point that an earlier release has written", () => {
   vi.stubGlobal("window", { sessionStorage });
 
   const migrated = takeResumePoint()!;
-  expect(migrated.end?.unsaved).toContain("madeBy");
+  expect(migrated.end.unsaved).toContain("madeBy");
   expect(migrated.elections[0]?.wire).toContain('"madeBy":"simulation"');
 
   writeResumePoint({ ...migrated, elections: [{ ...migrated.elections[0]!, wire: FRAME }] });

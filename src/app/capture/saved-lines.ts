@@ -19,10 +19,10 @@ export interface ChunkText {
 /** So many chunks are unpacked at once. One by one, the waiting would take longer than the work. */
 const BATCH_SIZE = 16;
 
-/** Unpacks the chunks that are sound. `start` and `until` are the Unix times of instant 0 and the end. */
+/** Unpacks the chunks that are sound. `start` is the Unix time of instant 0. */
 export async function unpackChunks(
   chunks: readonly SessionChunk[],
-  { start, until }: { readonly start: number; readonly until: number },
+  start: number,
   slices: TimeSlices,
 ): Promise<ChunkText[]> {
   const texts: (string | undefined)[] = [];
@@ -34,9 +34,9 @@ export async function unpackChunks(
 
   return chunks.flatMap(({ number, endsAt, explicitOrigins }, index) => {
     const text = texts[index];
-    // Older releases stored no end, but began the next chunk just after it.
-    const end = instant((endsAt ?? chunks[index + 1]?.wall ?? until) - start);
     if (text === undefined) return [];
+
+    const end = instant(endsAt - start);
     return { number, text: explicitOrigins ? text : linesWithMakers(text), end };
   });
 }

@@ -120,9 +120,11 @@ it.each([
   ["named by the resume point", [1, 48], 40, ["1", "48"]],
 ])("keeps or deletes closed sessions: %s", async (_, hoursAgo, megabytes, kept) => {
   const shelf = new MemoryStorage();
-  const chunk = { number: 0, packed: new Uint8Array(megabytes * 1e6) };
+  const packed = new Uint8Array(1);
+  const chunk = { number: 0, packed, letters: 1, hasKeyframe: true, wall: 0, endsAt: 0 };
+  const session = { source: SOURCE, from: 0, bytes: megabytes * 1e6 };
   for (const hours of [...hoursAgo, 99]) {
-    await shelf.add({ id: `${hours}`, source: SOURCE, from: 0, until: -hours * 3.6e6 }, chunk, []);
+    await shelf.add({ ...session, id: `${hours}`, until: -hours * 3.6e6 }, chunk, []);
   }
   const listed = await keepClosedSessions(shelf, new Set(["99", endedMark("7")]), ["48"]);
   expect(listed.map(({ id }) => id)).toEqual(kept);
