@@ -68,6 +68,14 @@ describe("the settings of the sequence", () => {
     });
   });
 
+  it("gives a kind that a link of 0.7.0 names its present name", async () => {
+    const find = encodeURIComponent('-kind:"request-vote granted=…" "a granted=…"');
+    const searched = await loaded(`https://x.test/?find=${find}`);
+    expect(searched.sequenceSettings.getState().searchText).toBe(
+      '-kind:"request-vote …" "a granted=…"',
+    );
+  });
+
   it("remembers the view between visits, and ignores an invalid one", async () => {
     const stored = { "raftglass.diagram": "diagram" };
     expect((await loaded("https://x.test/", stored)).sequenceSettings.getState().viewMode).toBe(

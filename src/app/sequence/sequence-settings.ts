@@ -13,6 +13,7 @@ import {
   writeStored,
 } from "../browser/index.ts";
 import { type AppStore, sourceKey } from "../store/index.ts";
+import { migrateSearch } from "./earlier-search.ts";
 
 /** Which pictures are shown. Links and stored settings call the sequence "diagram". */
 type ViewMode = "graph" | "diagram" | "both";
@@ -37,7 +38,7 @@ function parseViewMode(word: string | null | undefined): ViewMode | undefined {
 
 function initialSettings(): SequenceSettings {
   const { view, fold, find: text = "" } = readAddress();
-  const searchText = text.slice(0, MAX_TEXT_LENGTH);
+  const searchText = migrateSearch(text.slice(0, MAX_TEXT_LENGTH));
   const stored = searchText === "" ? parseViewMode(readStored("diagram")) : "diagram";
   return {
     viewMode: parseViewMode(view) ?? stored ?? "graph",

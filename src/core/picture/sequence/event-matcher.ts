@@ -4,7 +4,7 @@
  */
 import type { EventLogHistory } from "../../history/intake/index.ts";
 import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
-import { UNREAD, familyOf, isReply, requestKindOf } from "../../stream/protocol/index.ts";
+import { familyOf, isReply, requestKindOf } from "../../stream/protocol/index.ts";
 import { type SequenceSearch, type SearchCondition, termRangeOf } from "./sequence-search.ts";
 
 export interface EventMatcher {
@@ -130,11 +130,10 @@ function evaluateNames(
   }
 }
 
-/** Saved links may call a kind by its family, or by what version 0.7.0 made of its other words. */
+/** A search may call a kind by its family, as the links of 0.7.0 do. */
 function otherNamesOf(kind: string): readonly string[] {
   const family = familyOf(kind);
-  if (isReply(kind)) return [family, `${familyOf(requestKindOf(kind))}-reply`];
-  return kind.endsWith(UNREAD) ? [family, `${family} granted=…`] : [family];
+  return isReply(kind) ? [family, `${familyOf(requestKindOf(kind))}-reply`] : [family];
 }
 
 /** Whether the label has a value between the name and `-reply`, as `phase-2-reply` has. */

@@ -129,7 +129,7 @@ describe("a search for a kind", () => {
     ["step-2-reply", ["step-2-reply", "step", "step-reply"]],
     ["heartbeat overdue by 3s", ["heartbeat overdue by 3s", "heartbeat"]],
     ["VoteGranted(false)", ["VoteGranted(false)", "VoteGranted"]],
-    ["request-vote term=2 granted=true", ["request-vote granted=…"]],
+    ["request-vote term=2 granted=true", ["request-vote …"]],
   ])("finds %j under the names of every release", (sent, kinds) => {
     expect(kinds.filter((kind) => finds(kind, sent))).toEqual(kinds);
   });
