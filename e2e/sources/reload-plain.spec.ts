@@ -377,6 +377,28 @@ test("a session and a resume point of 0.6.0 open whole", async ({ page, cluster 
   await expect(page.getByText(captureText.past.damaged)).toBeHidden();
 });
 
+for (const release of ["0.8.0", "0.9.0"]) {
+  test(`a session and a resume point of ${release} open whole`, async ({ page, cluster }) => {
+    const file = `../../tests/fixtures/released/${release}/saved-session.json`;
+    const [host] = cluster.hosts;
+    const text = readFileSync(new URL(file, import.meta.url), "utf8");
+    const sample = text.replaceAll(/127\.0\.0\.1:\d+/g, host!.address);
+    const nodes = ["inactive", "leader", "follower"].map((role, index) => ({
+      uuid: "abc"[index]!,
+      commonName: `node-${index + 1}`,
+      addr: `10.0.0.${index + 1}:4000`,
+      state: role,
+    }));
+    host!.greeting = [state(...nodes)];
+
+    await storeSaved(page, cluster.page, sample);
+    await page.addInitScript(() => localStorage.setItem("raftglass.panel.live", "true"));
+    await page.goto(cluster.page);
+    await expectElection(page);
+    await expect(page.getByText(captureText.past.damaged)).toBeHidden();
+  });
+}
+
 test("a session and a resume point of 0.7.0 open whole", async ({ page, cluster }) => {
   const file = new URL("../../tests/fixtures/released/0.7.0/saved-session.json", import.meta.url);
   const [host] = cluster.hosts;
