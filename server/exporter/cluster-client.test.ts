@@ -95,7 +95,7 @@ it.each([
 ])("watches an exporter that %s", { tags: "long" }, async (_, past) => {
   const url = await exporterOf(PRESENT, past);
   for (const address of [url, await relayOf(url)]) {
-    expect((await runCommand(["status", address, "--for=1"])).out).toMatch(/^Healthy/);
+    expect((await runCommand(["status", address, "--for=1"])).out).toMatch(/^n1 has led since/);
   }
 });
 
