@@ -287,7 +287,7 @@ test.describe("a pasted log", () => {
     const stands = (term: number) =>
       `2026-01-05 10:00:0${term}.000000 I | raft: a100000000a1 became candidate at term ${term}`;
     await open(page, ...[2, 4, 6].map(stands));
-    await expect(summary(page)).toContainText("probably lacks a majority");
+    await expect(summary(page)).toContainText("has no leader");
     await expect(page.locator(".first-card:visible")).toContainText("may have one; add their logs");
   });
 

@@ -132,7 +132,7 @@ describe("the card of logs", () => {
       ),
     });
 
-    expect(said[0]).toMatch(/^a probably lacked a majority for 30/);
+    expect(said[0]).toMatch(/^No leader for 30/);
     expect(said[1]).toContain(": No winner was logged. Reason for the election: a lost contact");
   });
 

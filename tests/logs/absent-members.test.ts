@@ -50,7 +50,9 @@ test.each([
   ["follower of a young cluster", [...starts(-20, 3), ...wins(-15), reaches(-15)], "s1"],
 ])("a stopped %s is told by refusals and its start, and never as slow", (_, before, who) => {
   expect(restart(before, 40)).toMatch(
-    new RegExp(`^${who} was unreachable .* were refused. It started at 09:00:40.$`),
+    new RegExp(
+      `^${who} was unreachable .*: 5 refused connections from .* It started at 09:00:40.$`,
+    ),
   );
   expect(restart(before, 8)).toBe("");
 });
@@ -81,5 +83,7 @@ test("the short answer has an address in place of a UUID", () => {
   const id = "74914c04-a992-37f2-b000-0123456789ab";
   const { members, diagnosis } = historyOfLines({ s3: [...wins(0), fails(1, "i/o timeout", id)] });
   const short = nameShortener([id], addressesOfIds(members, diagnosis.problems));
-  expect(short(diagnosis.problems[0]?.sentence ?? "")).toMatch(/^192\.0\.2\.1:8300 has been/);
+  expect(short(diagnosis.problems[0]?.sentence ?? "")).toMatch(
+    /^192\.0\.2\.1:8300 was unreachable from s3/,
+  );
 });

@@ -25,7 +25,7 @@ it("a banner that `sort` has moved to the end is no restart", () => {
   const logs = sampleLogs("outages/vault-2.0.1");
   const sorted = afterSort(logs);
   expect(headOf(sorted)).toBe(headOf(logs));
-  expect(textOf(sorted)).toContain("look sorted as text");
+  expect(textOf(sorted)).toContain("in alphabetical order, even where");
   expect(textOf(logs)).not.toContain("sorted");
 });
 

@@ -104,7 +104,7 @@ it.each<[string, (file: string, lines: readonly string[]) => readonly string[], 
     "grep -n -C",
     (file, lines) =>
       lines.map((line, at) => [file, at + 1, line].join(line.includes("raft") ? ":" : "-")),
-    "look picked by grep",
+    "as grep prints them",
   ],
   [
     "GitHub's folds",
@@ -127,7 +127,7 @@ it.each<[string, (file: string, lines: readonly string[]) => readonly string[], 
 it("logs that follow each other without titles are told apart by a guess, and say so", () => {
   const logs = sampleLogs("consul");
   expect(textOf({ "all.txt": Object.values(logs).flat() })).toContain(
-    "all.txt has lines of several",
+    "all.txt names several writers",
   );
   expect(textOf(logs)).not.toContain("has lines of several");
 });

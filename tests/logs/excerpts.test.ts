@@ -47,10 +47,13 @@ test("a heartbeat that fails after a step down shows no leader", () => {
   expect(answerTo(follower, failed(5, "10.0.0.2")).status.sentence).not.toContain("the leader");
 });
 
-test("excerpts in any order show no clock jump, and no end of a problem", () => {
+test("excerpts in any order show no clock jump, and no return of a peer", () => {
   const { read, problems } = answerTo(...paste("excerpts-any-order-show-no"));
   expect(read.clockJumps).toEqual([]);
-  expect(problems.map(({ until }) => until)).toEqual([undefined, undefined]);
+  expect(problems[0]?.until).toBeUndefined();
+  expect(problems[1]?.sentence).toMatch(
+    /1 timeout at 09:00:00, .* No later contact was recognised/,
+  );
 });
 
 test("an overdue reply is not called a slow link", () => {
@@ -154,8 +157,9 @@ test("a server that exits has crashed, and no others are known to miss it", () =
   expect(problems).toMatchObject([{ kind: "crash" }]);
 });
 
-test("a minute without a complaint in a few lines does not end a problem", () => {
+test("a complaint that is not repeated for a minute is neither ongoing nor known to be over", () => {
   const { problems } = answerTo(failed(0, "10.0.0.2"), at(60, "[WARN] memberlist: Refuting"));
   expect(problems).toMatchObject([{ kind: "unreachable" }]);
-  expect(problems[0]?.until).toBeUndefined();
+  expect(problems[0]?.until).toBeDefined();
+  expect(problems[0]?.sentence).toContain("and maybe for longer. No later contact was recognised.");
 });

@@ -194,7 +194,7 @@ test("members that no line lists may have a leader", () => {
 
 test("one lost peer is not why requests time out", () => {
   const { problems } = answerTo(...paste("one-lost-peer-not-why"));
-  expect(problems[1]?.sentence).toContain("requests of this member time out");
+  expect(problems[1]?.sentence).toContain("Requests of this member time out");
 });
 
 test("a full buffer without fields blames no peer and no link", () => {

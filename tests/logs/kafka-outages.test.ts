@@ -49,7 +49,7 @@ describe("attempts to connect that time out", () => {
 
   it("are over once the next one is overdue, and may begin again", () => {
     expect(cutsIn([...LEADS, ...TIMEOUTS, other(140)])).toEqual([[12, false]]);
-    expect(cutsIn([...LEADS, ...TIMEOUTS, timeout(300, 10)])).toEqual([
+    expect(cutsIn([...LEADS, ...TIMEOUTS, timeout(300, 10), timeout(320, 20)])).toEqual([
       [300, true],
       [12, false],
     ]);

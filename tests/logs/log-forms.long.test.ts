@@ -235,26 +235,26 @@ describe("a clock that no vote aligns", () => {
   });
 });
 
-describe("what happened just before an election is its probable cause", () => {
+describe("what happened just before an election is its cause only if it bears on the leader", () => {
   const early = changeLines(ETCD, (line) => (timeIn(line) < "2026-01-05T10:00:10" ? line : []));
   const causeAfter = (line: string) =>
     historyOfLines(withLine(early, "etcd-a.log", line)).elections[1];
 
-  it.each([
-    ["slow-apply", etcdLine("09.000", "apply request took too long", { took: "2.6s" })],
-    ["added", etcdLine("07.000", "added member", { "added-peer-id": "d4000000000000d4" })],
-  ])("%s", (cause, line) => {
-    expect(causeAfter(line)).toMatchObject({ cause, confidence: "probable" });
+  it("slow applying does", () => {
+    const slow = etcdLine("09.000", "apply request took too long", { took: "2.6s" });
+    expect(causeAfter(slow)).toMatchObject({ cause: "slow-apply", confidence: "probable" });
   });
 
-  it("a clock that was set", () => {
+  it("a new member doesn't", () => {
+    const added = etcdLine("07.000", "added member", { "added-peer-id": "d4000000000000d4" });
+    expect(causeAfter(added)?.cause).toBe(historyOfLines(early).elections[1]?.cause);
+  });
+
+  it("a clock that was set doesn't", () => {
     const set = changeLines(early, (line, file) =>
       file === "etcd-b.log" && timeIn(line) > "2026-01-05T10:00:08" ? shifted(line, -600) : line,
     );
-    expect(historyOfLines(set).elections[1]).toMatchObject({
-      cause: "clock-jump",
-      confidence: "probable",
-    });
+    expect(historyOfLines(set).elections[1]?.cause).toBe(historyOfLines(early).elections[1]?.cause);
   });
 
   it("not a read that waited for a leader", () => {

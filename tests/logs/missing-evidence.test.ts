@@ -84,15 +84,16 @@ test.each([4, 20])("a gap after %i failed elections ends no outage", (length) =>
     ],
   });
 
-  expect(text).toContain("m1 probably had no contact with a majority.");
+  expect(text).toContain("m1 probably had no contact with the others.");
   expect(text).toMatch(/tried to get elected .*, until 09:01:\d\d or later/);
-  expect(text).not.toMatch(/majority from \S+ to 09:01:\d\d(?! or later)/);
+  expect(text).not.toMatch(/no leader from \S+(?: or earlier)? to 09:01:\d\d(?! or later)/);
 });
 
 test("a gap between a leader's complaints doesn't bring the peer back", () => {
   const lines = [...LEADER, ...[20, 30, 40, 900, 910].map((second) => refused(second, 3))];
   const { links } = historyOfLines({ "kv-1.log": lines });
-  expect(links.map(({ until }) => until)).toEqual([Infinity]);
+  expect(links.map(({ ended }) => ended.latest)).toEqual([Infinity, Infinity]);
+  expect(links.at(-1)?.until).toBe(Infinity);
 });
 
 test("no leader is believed across terms that the logs skip", () => {
@@ -226,7 +227,7 @@ test("a member that closes its connections has dropped nobody, even if no line l
   expect(textOf({ "m1.log": [closes, unknown] })).not.toContain("member list");
 });
 
-test("lost heartbeats explain an election only if the candidate's log shows how it began", () => {
+test("a vote request that the leader receives is no reason for an election", () => {
   const leader = [
     zap(2, `${ONE} became leader at term 2`),
     zap(60, `${ONE} [term: 2] received a MsgVote message with higher term from ${TWO} [term: 3]`),
@@ -244,6 +245,8 @@ test("lost heartbeats explain an election only if the candidate's log shows how 
       ],
     }).elections.at(-1)!.reason;
 
-  expect(reasonOf(zap(60, `${TWO} became candidate at term 3`))).toContain("Heartbeats");
-  expect(reasonOf()).not.toContain("Heartbeats");
+  expect(reasonOf(zap(60, `${TWO} became candidate at term 3`))).toBe(
+    "Raftglass doesn't recognise the cause.",
+  );
+  expect(reasonOf()).toBe("Raftglass doesn't recognise the cause.");
 });

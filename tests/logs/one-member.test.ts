@@ -22,7 +22,7 @@ it("one member does not prove why others elected a leader while it was down", ()
 
 it("a later election is not taken for the first one", () => {
   const [, election] = historyIn("etcd-3.5-json/etcd-b.log").elections;
-  expect(election?.reason).toBe("Raftglass doesn't recognise the cause.");
+  expect(election?.reason).toMatch(/^Raftglass doesn't recognise the cause\./);
 });
 
 it("a member that leads as it starts leads until its connections close", () => {

@@ -309,7 +309,7 @@ describe("a paste", () => {
   it("of several members lets only those lack a majority who say so", async () => {
     const { problems, members } = await answerTo(...paste("several-members-lets-only-those"));
     expect(problems.find(({ kind }) => kind === "no-majority")?.sentence).toMatch(
-      /and a_1 (?!and)/,
+      /^a_1 has had no leader/,
     );
     expect(members.map(({ name }) => name)).not.toContain("a:8300");
   });
@@ -336,7 +336,7 @@ describe("a paste", () => {
 
   it("of a request that times out does not say that there is no leader", async () => {
     const { status, problems } = await answerTo(...paste("request-times-out-does-not"));
-    expect(status.sentence).toMatch(/^This member probably lacks a majority\. Leader not known/);
+    expect(status.sentence).toMatch(/^Requests of this member time out\. Leader not known/);
     expect(problems[0]?.sentence).toContain("time out before they are committed");
   });
 

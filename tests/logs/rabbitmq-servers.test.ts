@@ -238,7 +238,7 @@ test("a queue that was shrunk to one replica outlasts the other nodes", () => {
   expect(answer.outages).toEqual([]);
 });
 
-test("a connection that no boot follows ends the outage", () => {
+test("a connection that no boot follows ends the outage only if Mnesia finds the peer running", () => {
   const cut = [lose(100, "a", "b"), lose(100, "a", "c")];
   const mended: Line[] = [
     [200, "a", "node rabbit@b up"],
@@ -246,7 +246,17 @@ test("a connection that no boot follows ends the outage", () => {
     [900, "a", "compacting"],
   ];
   const lines = [...withMnesia("abc"), ...declare(60, "abc"), ...cut, ...mended];
-  expect(answerIn(logsOf("abc", lines)).problems.filter(({ until }) => !until)).toEqual([]);
+  const awayIn = (all: readonly Line[]) =>
+    answerIn(logsOf("abc", all)).problems.flatMap(({ until, members }) => (until ? [] : members));
+  expect(awayIn(lines)).toEqual(["rabbit@b", "rabbit@c"]);
+
+  const found = ["b", "c"].map((peer): Line => [
+    200.1,
+    "a",
+    "Mnesia(rabbit@a): ** ERROR ** mnesia_event got " +
+      `{inconsistent_database, running_partitioned_network, rabbit@${peer}}`,
+  ]);
+  expect(awayIn([...lines, ...found])).toEqual([]);
 });
 
 test("a node that is lost during its boot has been down all along", () => {
@@ -446,9 +456,14 @@ describe.each([
   });
 
   test("is not read into the boot of a peer", () => {
-    const boot = [lose(100, "ab", "c"), says(200, "ab", "node rabbit@c up"), up(200, "ab")];
-    const lines = [...boot, up(230, "ab")];
-    expect(sentencesOf("ab", ...lines, down(200.01, "ab"))).toEqual(sentencesOf("ab", ...lines));
+    const boot = [lose(100, "ab", "c"), says(200, "ab", "node rabbit@c up")];
+    const takenBack = [up(200, "ab"), down(200.01, "ab")];
+    expect(sentencesOf("ab", ...boot, ...takenBack, up(230, "ab"))).toEqual(
+      sentencesOf("ab", ...boot, up(230, "ab")),
+    );
+    expect(sentencesOf("ab", ...boot, ...takenBack).join()).toContain(
+      "no line says that its server is up",
+    );
   });
 });
 

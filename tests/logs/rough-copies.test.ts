@@ -104,7 +104,7 @@ test.each([
 test("the first election says whom its candidate had lost", () => {
   const lost = raft(0, "heartbeat timeout reached, starting election: last-leader=b:1");
   expect(textOf(lost, enters(0, "candidate", "term=4"), enters(1, "leader"))).toContain(
-    "a:1 heard no more from b:1.",
+    'a:1 logged this just before: "heartbeat timeout reached, starting election: last-leader=b:1".',
   );
 });
 
@@ -172,9 +172,9 @@ test.each([
 });
 
 test.each([
-  [1, "a majority of the voters"],
-  [3, "2 of the 3 voters"],
-])("after %i rounds of pre-votes a leader needs %s", (length, words) => {
+  [1, "add their logs"],
+  [3, "asked for votes at least 3 times"],
+])("after %i rounds of pre-votes one log of three says: %s", (length, words) => {
   const round = (second: number) =>
     [
       `became pre-candidate`,
@@ -182,7 +182,9 @@ test.each([
         (id) => `[logterm: 4, index: 2] sent MsgPreVote request to ${id}`,
       ),
     ].map((line) => at(second, `I | raft: ${A} ${line} at term 4`));
-  expect(textOf(...Array.from({ length }, (_, index) => round(5 * index)).flat())).toContain(words);
+  const text = textOf(...Array.from({ length }, (_, index) => round(5 * index)).flat());
+  expect(text).toContain(words);
+  expect(text).not.toContain("majority");
 });
 
 test("a metadata leader that a line names is not called unknown", () => {

@@ -83,7 +83,9 @@ test("one peer of two that is out of reach does not explain failing elections", 
   const why = (...all: string[]) => answerTo(...all).problems.at(-1)?.sentence;
   expect(why(...lines)).toContain(`${A} has had no leader`);
   const both = lines[0]!.replace(B, C).replace("b:", "c:");
-  expect(why(lines[0]!, both, lines[2]!)).toContain("can't reach enough of the others");
+  const stepOf = (...all: string[]) => answerTo(...all).problems.at(-1)?.next.check;
+  expect(stepOf(...lines)).not.toContain("bring them back");
+  expect(stepOf(lines[0]!, both, lines[2]!)).toContain("bring them back");
 });
 
 test.each([0, 30])("a peer that answers %i s after a timeout is no longer unreachable", (later) => {

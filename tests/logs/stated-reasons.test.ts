@@ -171,10 +171,11 @@ describe("a vote request that the leader refuses", () => {
     expect(election).toMatchObject({ winner: { name: "v2" }, confidence: "unknown" });
   });
 
-  it("shows them if it comes from a voter", () => {
+  it("shows none either if it comes from a voter", () => {
     const isBeforeRemoval = (text: string): boolean => !/T02:56:27/.test(text);
     const kept = { ...logs, "v1.log": logs["v1.log"]!.filter(isBeforeRemoval) };
-    expect(textOf(kept)).toContain("Heartbeats from v1 probably did not arrive");
+    const election = historyOfLines(kept).elections.find(({ term }) => term === 3);
+    expect(election).toMatchObject({ winner: { name: "v2" }, confidence: "unknown" });
   });
 });
 

@@ -124,7 +124,9 @@ test("a broker of Kafka that sees epochs pass has no leader, and no vote", () =>
       `[2026-03-10 09:00:00,${epoch}00] INFO [RaftManager id=9] Completed transition to ` +
       `${state(epoch)} from ${state(epoch - 1)} (org.apache.kafka.raft.QuorumState)`,
   );
-  expect(textOf(...lines)).toContain("A leader needs 2 of the 3 voters, and node 9 has had no");
+  expect(textOf(...lines)).toMatch(
+    /^node 9 has had no leader .* node 0, node 1 and node 2 may have one/,
+  );
 });
 
 test("a crash has its own time, not that of the first complaint", () => {

@@ -88,7 +88,7 @@ it("lines without any time, as of `journalctl -o cat`, still tell who led", asyn
   })();
   const { logs, notes } = await readLogs({ texts: [{ name: "a", parts }], notes: [] }, 2026);
   expect(terminalTextOf(logs)).toMatch(/etcd-a won in term 2/);
-  expect(notes.join()).toContain("without a date and time");
+  expect(notes.join()).toContain("without a time");
 });
 
 it("a part of a member list is not taken for all of it", () => {
@@ -125,7 +125,7 @@ it.each(["outages/full-disk-a", "outages/consul-disk-full"])(
     const text = textOf({
       "all.log": lines.toSorted((a, b) => timeIn(a).localeCompare(timeIn(b))),
     });
-    expect(text).toContain("all.log mixes lines of several members");
+    expect(text).toMatch(/In all\.log, .*, so \d+ lines? without a writer's name w\w+ not read/);
     expect(text).not.toMatch(/^Healthy|disk is full/);
   },
 );

@@ -29,12 +29,14 @@ describe("a member whose requests for votes are turned down", () => {
 
   test("is not back because the witness's log ends", () => {
     expect(problems.find(({ kind }) => kind === "unreachable")).toMatchObject({ members: ["s1"] });
-    expect(problems.filter(({ until }) => until !== undefined)).toEqual([]);
+    expect(problems.find(({ until }) => until !== undefined)?.sentence).toContain(
+      "to 09:00:16 or later",
+    );
   });
 
   test("does reach the others", () => {
     const { sentence } = problems.find(({ kind }) => kind === "no-majority") ?? {};
-    expect(sentence).toContain("s1 has asked for votes 3 times, but no line shows a winner");
+    expect(sentence).toContain("it has asked for votes 3 times, but no line shows a winner");
   });
 
   test("may list the witness under another name", () => {
@@ -74,7 +76,7 @@ describe("a log that never says whose it is", () => {
 
 test("an answer with a higher term doesn't show that members are out of reach", () => {
   const { problems } = answerTo(...paste("answer-higher-term-doesnt-show"));
-  expect(problems.at(-1)?.sentence).toContain("this member has had no leader");
+  expect(problems.at(-1)?.sentence).toContain("This member has had no leader");
 });
 
 test("a long silence says nothing about connections", () => {
@@ -176,7 +178,9 @@ test("a link whose complaints only fade has no end that a line lacks", () => {
   const failed =
     "[ERR] raft: Failed to make RequestVote RPC to 10.0.0.2:8300: dial tcp: i/o timeout";
   const { problems } = answerTo(at(3, failed), at(8, failed), raft(9_000, "Compacting logs"));
-  expect(problems[0]?.sentence).toContain("from 09:00:03 or earlier to 09:00:08 or later:");
+  expect(problems[0]?.sentence).toContain(
+    "2 timeouts from 09:00:03 to 09:00:08, and maybe for longer.",
+  );
 });
 
 test("an empty line of a quotation is no line about Raft", () => {

@@ -43,17 +43,21 @@ export function logsJson(
         clockJumps: unlessEmpty(jumps),
       };
     }),
-    leaders: new MappedList(leaders, ({ leader, term, from, until, end, isAlone, isHearsay }) => ({
-      name: leader.name,
-      term,
-      from: time(from),
-      firstSeen: isHearsay || undefined,
-      until: until === undefined ? undefined : time(until),
-      untilLatest:
-        end && end.latest !== until && end.latest < Infinity ? time(end.latest) : undefined,
-      mayHaveLedOn: end?.latest === Infinity || undefined,
-      alone: isAlone,
-    })),
+    leaders: new MappedList(
+      leaders,
+      ({ leader, term, from, until, end, isAlone, isHearsay, isEndNoticed }) => ({
+        name: leader.name,
+        term,
+        from: time(from),
+        firstSeen: isHearsay || undefined,
+        until: until === undefined ? undefined : time(until),
+        endedUnseen: isEndNoticed || undefined,
+        untilLatest:
+          end && end.latest !== until && end.latest < Infinity ? time(end.latest) : undefined,
+        mayHaveLedOn: end?.latest === Infinity || undefined,
+        alone: isAlone,
+      }),
+    ),
     elections: new MappedList(report.elections, (election) => ({
       ...election,
       at: time(election.at),

@@ -51,6 +51,16 @@ export interface AffectedGroups {
   readonly hasMetadata: boolean;
 }
 
+/** The log lines that repeat a complaint about a link. They show nothing of the time around them. */
+export interface Complaints {
+  readonly count: number;
+  /** The times of the first and the last line. */
+  readonly from: number;
+  readonly until: number;
+  /** How the calls failed, if all failed alike. */
+  readonly fault: LinkFault | undefined;
+}
+
 /**
  * All of a finding but its kind: who had the problem, when and on what evidence. It covers one
  * period, within which the fault may repeat. Members are given by uuid.
@@ -108,6 +118,8 @@ export interface Occurrence extends Particulars {
 
   // `unreachable`: a member is down or out of reach, or a link is cut.
 
+  /** The lines that the finding rests on, if their system repeats them while a link fails. */
+  readonly complaints?: Complaints | undefined;
   /** When a member that was out of reach logged its start. */
   readonly startedAt?: number | undefined;
   /** Who claimed to lead for all the time in which a member's reports were missing. */
@@ -143,6 +155,11 @@ export interface Occurrence extends Particulars {
    * Whether so many voters are known to be down, not just out of reach, that no majority is left.
    */
   readonly isMajorityGone?: boolean | undefined;
+  /**
+   * The members that say so, and a `detail` for what they say, if nothing shows more than their own
+   * word. The sentences then don't speak of the cluster's majority.
+   */
+  readonly witness?: { readonly names: readonly string[]; readonly symptom: string } | undefined;
   /** The term of the leader that lacks a majority. */
   readonly term?: number | undefined;
   /**

@@ -10,3 +10,5 @@ export { separatesMore } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
 export { type Basis, type When, changeBetween, changeBy } from "./when.ts";
 export { memberState, problemsByMember } from "./member-state.ts";
+export { complaintsText } from "./kinds/unreachable.ts";
+export type { Complaints } from "./finding.ts";

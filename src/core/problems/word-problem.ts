@@ -64,8 +64,8 @@ function withoutGaps(sentence: string): string {
 }
 
 /** Whether the text begins with a member's name, which must not be capitalised. */
-function startsWithName(text: string, { members, others = [], setup }: Case): boolean {
-  return [...members, ...others].some((uuid) => {
+function startsWithName(text: string, { members, others = [], witness, setup }: Case): boolean {
+  return [...members, ...others, ...(witness?.names ?? [])].some((uuid) => {
     const name = setup.nameOf(uuid);
     const isFirstWord = text.startsWith(name) && !/\w/.test(text.charAt(name.length));
     return name !== THIS_MEMBER && isFirstWord && !/^a (?:member|leader) /.test(text);

@@ -37,7 +37,9 @@ function claimsIn({ status, problems, members, leaders, elections }: Said): unkn
     { status, problems, members, leaders, elections },
     (key, value: unknown) => {
       if (key === "evidence" || key === "line") return undefined;
-      return typeof value === "string" ? value.replace(/".*"/s, wordsOf) : value;
+      if (typeof value !== "string") return value;
+      // The lines before an election are evidence too, and text has their fields in the message.
+      return value.replace(/(?<=logged this just before): ".*/s, "").replace(/".*"/s, wordsOf);
     },
   );
   return JSON.parse(claims);

@@ -35,6 +35,7 @@ export const NO_MAJORITY: KindOfProblem = {
 
   words(found) {
     if (found.groups !== undefined) return groupWords(found, found.groups);
+    if (found.witness !== undefined) return witnessWords(found, found.witness);
     return found.detail === "out of sight" ? minorityViewWords(found) : outageWords(found);
   },
   next(found) {
@@ -71,6 +72,37 @@ function minorityViewWords(found: Case): ProblemWords {
   const fail = tense("fail", "failed");
   const sentence = `${reached}, so writes on its side ${fail}: ${needText(found)}.`;
   return { brief, label: "no majority in reach", sentence };
+}
+
+/** Words only what some members say of themselves. */
+function witnessWords(found: Case, { names, symptom }: NonNullable<Case["witness"]>): ProblemWords {
+  const { tense, when, setup } = found;
+  const them = listOf(names.map(setup.nameOf));
+  const has = plural(names.length, "has", "have");
+  const own = {
+    ...found,
+    them,
+    others: names,
+    detail: symptom,
+    count: isAsking(found.detail) ? found.count : 1,
+  };
+
+  const isStalled = symptom === "stalls";
+  const brief = isStalled ? `requests of ${them} time out` : `${them} ${has} no leader`;
+  const state = isStalled
+    ? `${symptomText(own)}, ${when}`
+    : `${them} ${tense(`${has} had`, "had")} no leader ${when}`;
+  const how =
+    isAsking(symptom) || symptom === "stepped down"
+      ? `: ${symptomText({ ...own, them: plural(names.length, "it", "they") })}`
+      : "";
+  const more = `${electionsText(found)}${beginningText({ ...found, detail: symptom })}${lastEntryText(found)}`;
+
+  return {
+    brief,
+    label: isStalled ? "requests time out" : "no leader",
+    sentence: `${state}${how}.${more}`,
+  };
 }
 
 /** Words the usual case: who lacks a majority, what shows that, and how it began. */
@@ -142,8 +174,8 @@ function reachText({ them, others = [], tense, probably }: Case): string {
 }
 
 /** If the logs begin in the middle of the outage, they show only some of the elections. */
-function beganBeforeLogs({ began }: Case): boolean {
-  return began?.earliest === -Infinity;
+function beganBeforeLogs({ began, isLowerBound }: Case): boolean {
+  return isLowerBound ?? began?.earliest === -Infinity;
 }
 
 /** A sentence that counts the failed elections if there were several, unless the symptom does. */

@@ -54,6 +54,8 @@ export function clockOf(
       if (time === undefined) return `${write(at, 8)}; the recording has no time of day`;
       const day = known(date);
       const second = time.slice(0, 8);
+      // Lines that have no date are put in 1970.
+      if (!hasZone && date.startsWith("1970-")) return `${second} (date unknown)`;
       return hasZone ? `${second} UTC on ${day}` : `${second} on ${day} (time zone unknown)`;
     },
     zone: hasZone && iso(to) !== undefined ? "UTC" : undefined,

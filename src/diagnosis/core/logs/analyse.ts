@@ -4,6 +4,7 @@
  * leaders of the other groups.
  */
 import { groupBy, mapSome } from "../../../core/base/index.ts";
+import type { ProblemFinding } from "../../../core/problems/index.ts";
 import { factRecord } from "./read/records/fact-record.ts";
 import { type LogEvidence, clustersIn, isOfGroup, logEvidenceOf } from "./place/log-evidence.ts";
 import { withoutUnusedStores } from "./place/unused-stores.ts";
@@ -19,7 +20,7 @@ import { GroupLeaders } from "./causes/groups/group-changes.ts";
 import { Replicas, withoutFailedRemovals } from "./causes/groups/replicas.ts";
 import { withGroupFindings, silentServers } from "./causes/groups/group-findings.ts";
 import { doubtOfLeaderless } from "./causes/leaderless-members.ts";
-import { diagnosisFrom } from "./causes/log-problems.ts";
+import { diagnosisFrom, doubtOfContact } from "./causes/log-problems.ts";
 import { healthRankOf } from "./causes/status.ts";
 
 /** The most clusters that are compared, because each takes another pass over the logs. */
@@ -70,8 +71,15 @@ export function worstClusterIn(
 
 export function diagnosed(indexed: IndexedHistory, found = findingsIn(indexed)): LogHistory {
   const findings = withCrashLoops(found);
-  const caveat = indexed.history.caveat ?? doubtOfLeaderless(indexed.lookup, findings);
+  const caveat = caveatOf(indexed, findings);
   return { ...indexed.history, caveat, diagnosis: diagnosisFrom(findings, indexed.lookup) };
+}
+
+function caveatOf(
+  { history, lookup }: IndexedHistory,
+  findings: readonly ProblemFinding[],
+): string | undefined {
+  return history.caveat ?? doubtOfLeaderless(lookup, findings) ?? doubtOfContact(lookup, findings);
 }
 
 /** Diagnoses servers that run no Raft group, and so need neither a leader nor a majority. */
@@ -176,7 +184,7 @@ export function analyse(
     (outage) => (evidence.habits.stallsSilently ? replicas.countLostIn(outage) : 0),
   );
 
-  const caveat = history.caveat ?? doubtOfLeaderless(lookup, findings);
+  const caveat = caveatOf(indexed, findings);
   return { ...history, caveat, allGroups: { ...groups, ...diagnosisFrom(findings, lookup) } };
 }
 

@@ -16,7 +16,6 @@ export {
   mayHaveLedOn,
 } from "./history/log-history.ts";
 export { stepsBackNotes } from "./place/clocks/steps-back.ts";
-export { mixedLinesNote } from "./place/members/anonymous-sources.ts";
 export type { LogMember } from "./place/members/members.ts";
 export { fileName, unreadSentence } from "./read/unread-lines.ts";
 export { unwrap } from "./read/wrappers/unwrap.ts";

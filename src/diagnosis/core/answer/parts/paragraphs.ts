@@ -154,7 +154,7 @@ function dropRepeatedReasons(report: Report): readonly ReportElection[] {
     // If the logs begin with the win, they don't show who started the election.
     const isSeen = winner === undefined || leadershipFrom(report.leaders, at)?.from !== at;
     // Name only the first candidate, since the others may have joined much later.
-    return { ...election, reason: isSeen ? startText(election) : "" };
+    return { ...election, reason: isSeen ? startText(election) : "", evidence: [] };
   });
 }
 
@@ -279,7 +279,10 @@ function describeFailures(run: FailedRun<ReportElection>, report: Report): Answe
 
   const summary = summarizeAttempts(run, names, count, report);
   const outcome = describeOutcome(run, count, news);
-  const why = first !== undefined && first.confidence !== "unknown" ? first : undefined;
+  // An unknown cause is worth a sentence only if it quotes the lines before the election.
+  const isTold =
+    first !== undefined && (first.confidence !== "unknown" || first.reason.endsWith('".'));
+  const why = isTold ? first : undefined;
 
   return {
     at,
@@ -374,7 +377,7 @@ function describeChurn(
   return { at, sentences, places: placeRanges(wins.flatMap(({ evidence }) => evidence)) };
 }
 
-function describeEvent(event: ReportEvent, { clock }: Report): AnswerParagraph | [] {
+function describeEvent(event: ReportEvent, { clock, logs }: Report): AnswerParagraph | [] {
   const { type, name, at, until = at, wasShutDown, evidence: places } = event;
   const told = (what: string): AnswerParagraph => ({ at, sentences: [`${name} ${what}.`], places });
   if (event.sentence !== undefined) return { at, sentences: [event.sentence], places };
@@ -387,8 +390,12 @@ function describeEvent(event: ReportEvent, { clock }: Report): AnswerParagraph |
   }
 
   if (type === "lost-contact") {
-    const end = until > at ? `, until ${clock.time(until)}` : "";
-    return told(`probably had no contact with a majority${end}`);
+    const end =
+      until > at
+        ? `, until ${clock.time(until)}${event.endBound ? ` or ${event.endBound}` : ""}`
+        : "";
+    const whom = logs?.areAllMembersKnown === false ? "the others" : "a majority";
+    return told(`probably had no contact with ${whom}${end}`);
   }
 
   // Without a shutdown we don't know when the member stopped, so date the paragraph by its restart.

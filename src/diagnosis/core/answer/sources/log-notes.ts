@@ -4,7 +4,6 @@ import {
   type LogHistory,
   type ReadLogs,
   type LogOutline,
-  mixedLinesNote,
   stepsBackNotes,
   unreadSentence,
   isAddress,
@@ -35,10 +34,10 @@ export function notesOn(
     );
   }
 
-  notes.push(...mixedFiles.map(mixedLinesNote));
+  notes.push(...history.mixedNotes);
   for (const file of outline.joinedFiles.filter((each) => !mixedFiles.includes(each))) {
     notes.push(
-      `${displayText(fileName(file), 200)} has lines of several members. Those that name no ` +
+      `${displayText(fileName(file), 200)} names several writers. Lines that name no ` +
         "writer were given to that of the lines around them, which is a guess.",
     );
   }

@@ -27,7 +27,7 @@ export function reportOfLogs(
 ): Report {
   const outline = outlineOf(history);
   const end = historyEnd(history);
-  const minorities = problems
+  const minorities = (history.areAllMembersKnown ? problems : [])
     .filter(({ kind, effect }) => kind === "no-majority" && effect !== "risk")
     .toSorted((a, b) => a.from - b.from);
   const status = statusAt(history, problems, Math.max(end, now));
@@ -61,7 +61,7 @@ export function reportOfLogs(
       from: leadership.from,
       until: latestEnd(leadership) ?? leadership.until,
       beganUnseen: leadership.isHearsay,
-      endedUnseen: latestEnd(leadership) !== undefined,
+      endedUnseen: latestEnd(leadership) !== undefined || leadership.isEndNoticed === true,
       mayHaveLedOn: mayHaveLedOn(leadership),
       remark: leadership.isAlone ? " (in its own one-member cluster)" : "",
       span: () => spanOf(leadership),
@@ -120,8 +120,15 @@ function electionsOf(history: LogHistory): readonly ReportElection[] {
 }
 
 function eventOf(event: MemberEvent, history: LogHistory): ReportEvent {
-  const { type, member, at, until = at, shutDownAt } = event;
-  const told = { type, name: member.name, at, until, evidence: placesOf(event.evidence, history) };
+  const { type, member, at, until = at, shutDownAt, endBound } = event;
+  const told = {
+    type,
+    name: member.name,
+    at,
+    until,
+    endBound,
+    evidence: placesOf(event.evidence, history),
+  };
   return shutDownAt === undefined ? told : { ...told, at: shutDownAt, wasShutDown: true };
 }
 
@@ -147,7 +154,8 @@ function minorityText(
   const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
   if (lost === undefined || lost.from >= until) return "";
   const { from: begin, until: end = Infinity } = lost;
-  return `; no majority from ${exact(begin)}${end < until ? ` to ${exact(end)}` : ""}`;
+  const since = `${exact(begin)}${lost.beganUnseen ? " or earlier" : ""}`;
+  return `; no majority from ${since}${end < until ? ` to ${exact(end)}` : ""}`;
 }
 
 function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string {
@@ -157,7 +165,9 @@ function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string 
   if (mayHaveLedOn(leadership)) {
     return `to ${time(until)}; these logs don't show whether it stayed leader`;
   }
-  if (untilLatest === undefined) return `to ${time(until)}`;
+  if (untilLatest === undefined) {
+    return `to ${time(until)}${leadership.isEndNoticed ? " or earlier" : ""}`;
+  }
   const why = end?.isInGap ? "where the logs have a gap" : "where no line shows its end";
   return `to some time between ${time(until)} and ${time(untilLatest)}, ${why}`;
 }

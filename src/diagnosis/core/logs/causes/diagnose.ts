@@ -8,8 +8,7 @@ import { findInLeaderships } from "./leadership.ts";
 import { findLeaderless } from "./leaderless-members.ts";
 import { findNoMajority } from "./no-majority.ts";
 import { findStated } from "./stated.ts";
-import { overlapping } from "../history/links.ts";
-import { countIn } from "./evidence.ts";
+import { countIn, overlapping } from "../history/links.ts";
 import { together } from "./together.ts";
 import { findUnreachable } from "./unreachable.ts";
 
@@ -118,11 +117,10 @@ function outside(symptom: ProblemFinding, cause: ProblemFinding): readonly Probl
   if (!KINDS[symptom.kind].mayBeEffect) return [];
   const { from, until = Infinity } = symptom;
   const end = cause.until ?? Infinity;
+  const rest = { ...symptom, complaints: undefined };
 
   return [
-    ...(from < cause.from - RETRY_MS ? [{ ...symptom, until: Math.min(until, cause.from) }] : []),
-    ...(until > end + NOTICE_MS
-      ? [{ ...symptom, from: Math.max(from, end), began: undefined }]
-      : []),
+    ...(from < cause.from - RETRY_MS ? [{ ...rest, until: Math.min(until, cause.from) }] : []),
+    ...(until > end + NOTICE_MS ? [{ ...rest, from: Math.max(from, end), began: undefined }] : []),
   ];
 }

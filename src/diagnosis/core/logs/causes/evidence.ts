@@ -1,5 +1,6 @@
 /** Picks the lines to show for a problem. */
 import { groupBy } from "../../../../core/base/index.ts";
+import type { Complaints } from "../../../../core/problems/index.ts";
 import {
   type Evidence,
   type Explanation,
@@ -7,6 +8,7 @@ import {
 } from "../../../../core/stream/protocol/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import type { LogHistory, TimedSign } from "../history/log-history.ts";
+import { countIn } from "../history/links.ts";
 import { isUndated } from "../read/log-time.ts";
 import { shortened } from "../read/signs/sign-log.ts";
 import { saidOf, textOf, withoutNumbers, type Wording } from "../read/records/wording.ts";
@@ -14,8 +16,20 @@ import type { Lookup } from "../history/lookup.ts";
 
 const QUOTE_LIMIT = 300;
 
-export function countIn(signs: readonly { readonly count: number }[]): number {
-  return signs.reduce((sum, { count }) => sum + count, 0);
+/** Rule 2: the number and the times of all these complaints. Undefined if there are none. */
+export function sumOfComplaints(all: readonly Complaints[]): Complaints | undefined {
+  return all.reduce<Complaints | undefined>(
+    (sum, each) =>
+      sum === undefined
+        ? each
+        : {
+            count: sum.count + each.count,
+            from: Math.min(sum.from, each.from),
+            until: Math.max(sum.until, each.until),
+            fault: sum.fault === each.fault ? sum.fault : undefined,
+          },
+    undefined,
+  );
 }
 
 /**

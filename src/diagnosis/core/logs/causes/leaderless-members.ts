@@ -1,4 +1,5 @@
 /** Finds members that last logged having no leader. Rules 2 and 11: they rule out "Healthy". */
+import { countIn } from "../history/links.ts";
 import { displayText } from "../../../../core/base/index.ts";
 import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
 import { between } from "../history/fact-index.ts";
@@ -7,7 +8,7 @@ import type { Lookup } from "../history/lookup.ts";
 import { reachedBy } from "../history/requests.ts";
 import { viewsAt } from "../history/views.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
-import { countIn, evidenceOf } from "./evidence.ts";
+import { evidenceOf } from "./evidence.ts";
 
 /** Finds members that keep asking for votes although there is a leader, unless `known` says why. */
 export function findLeaderless(

@@ -1,8 +1,9 @@
 /** Turns the findings from logs into worded problems, for both answers and recordings. */
-import { displayText, extended } from "../../../../core/base/index.ts";
+import { displayText, extended, listOf } from "../../../../core/base/index.ts";
 import {
   type ProblemFinding,
   type Setup,
+  complaintsText,
   inAnswerOrder,
   problemOf,
   withQuotaEffects,
@@ -52,6 +53,23 @@ export function diagnosisFrom(all: readonly ProblemFinding[], lookup: Lookup): L
 
   const lastSigns = lookup.history.members.flatMap(({ name }) => lastSignOf(name, lookup));
   return { problems: inAnswerOrder(problems), lastSigns };
+}
+
+/**
+ * Rule 11: the caveat for complaints about a member that no contact follows. They are too few or too
+ * old for an ongoing problem, and still rule out "Healthy".
+ */
+export function doubtOfContact(lookup: Lookup, all: readonly ProblemFinding[]): string | undefined {
+  if (all.some(({ until }) => until === undefined)) return undefined;
+  const open = all.findLast(
+    ({ kind, ended }) => kind === "unreachable" && ended?.latest === Infinity,
+  );
+  if (open === undefined) return undefined;
+
+  const { nameOf, time } = setupOf(lookup);
+  const clock = { time, isUndated: isUndated(open.from) };
+  const lines = open.complaints ? complaintsText(open.complaints, clock) : "its last trouble";
+  return `No line shows a contact with ${listOf(open.members.map(nameOf))} after ${lines}`;
 }
 
 /**

@@ -24,8 +24,6 @@ const STALLING = new Set(["slow-disk", "behind", "not-joined"]);
 interface Outage extends Period {
   /** The outage follows from counting the voters, not only from the members' complaints. */
   readonly isCounted?: boolean | undefined;
-  /** The logs lack the win of the leader before it, and so can't date that leader's end. */
-  readonly followsUnseenLeader?: boolean;
 }
 
 /** Finds the times without a majority. `causes` are the problems of single members. */
@@ -288,7 +286,7 @@ function backdate({ from, until }: Period, led: readonly Period[], lookup: Looku
   );
 
   const ended = followsUnseenLeader ? from : (before?.end?.latest ?? from);
-  return { from: Math.min(from, Math.max(lost, ended)), until, followsUnseenLeader };
+  return { from: Math.min(from, Math.max(lost, ended)), until };
 }
 
 /** Whether the member's last candidacy began by `at`, and has lapsed without a logged outcome. */
@@ -402,8 +400,9 @@ function buildFinding(
 ): ProblemFinding {
   const { from, until, isCounted } = outage;
   const facts = gatherFacts(outage, causes, lookup);
-  const { signs, writers, voters, isBlocked, view } = facts;
+  const { writers, voters, isBlocked, view } = facts;
   const { count, detail } = describeAttempts(facts, lookup);
+  const witness = findWitness(facts, lookup);
   const isProven = isCounted && voters.isWhole && !lacksLines(lookup.history, from, until);
 
   return {
@@ -412,9 +411,14 @@ function buildFinding(
     others: listAffected(facts, lookup),
     from,
     until: unlessOngoing(until),
-    began: changeBy(from, !outage.followsUnseenLeader && isBeginningSeen(from, signs[0], lookup)),
-    ended: endsInGap(outage, writers, lookup) ? changeBetween(until, Infinity) : undefined,
+    began: changeBy(
+      from,
+      witness ? view?.isSeen && view.from === from : isBeginningSeen(outage, causes),
+    ),
+    ended: dateEnd(outage, writers, causes, lookup),
     count,
+    isLowerBound: !isCoveredFromStart(from, writers, lookup),
+    witness,
     confidence: isProven ? "proven" : "probable",
     isMajorityGone: isProven && leavesTooFew(listDown(facts, lookup), from, lookup),
     detail: countsLaggingVoter(facts) ? "behind" : detail,
@@ -553,27 +557,60 @@ function quoteEvidence(
   return evidence.length > 0 ? evidence : ongoing.flatMap((cause) => cause.evidence.slice(0, 1));
 }
 
-/**
- * Rule 3: whether the outage's end is uncertain, because the complaints stop without any line
- * saying that the members had a leader again.
- */
-function endsInGap(
-  { until, isCounted }: Outage,
+/** Rule 3: only a win is the end itself. Anything else is the last complaint, or a later contact. */
+function dateEnd(
+  { from, until }: Outage,
   writers: readonly string[],
+  causes: readonly ProblemFinding[],
   lookup: Lookup,
-): boolean {
-  if (until === Infinity || isCounted || lookup.nextWin(until) === until) return false;
-  return during(lookup.history.views, until - CLOCK_ERROR_MS, until).some(
-    (view) =>
-      writers.includes(view.member.name) && (view.endsInGap || view.until > until + REPEAT_MS),
+): ProblemFinding["ended"] {
+  if (until === Infinity) return undefined;
+  if (lookup.nextWin(until) === until) {
+    return changeBy(until, !lookup.leadershipAt(until)?.isHearsay);
+  }
+
+  const back = during(causes, until).find((cause) => cause.until === until);
+  if (back !== undefined) return back.ended;
+
+  const isLastWord =
+    during(lookup.history.views, until).some(
+      (view) => writers.includes(view.member.name) && (view.endsInGap || view.until > until),
+    ) ||
+    between(lookup.signs("no-majority"), from, until + 1).some(({ lastAt }) => lastAt === until);
+  return isLastWord ? changeBetween(until, Infinity) : changeBy(until);
+}
+
+/** Whether the writers' logs reach back to before the outage, and so have all its elections. */
+function isCoveredFromStart(from: number, writers: readonly string[], lookup: Lookup): boolean {
+  const before = lookup.leadershipsBefore(from).at(-1);
+  if (before !== undefined) return before.end?.isInGap !== true;
+  return (
+    lookup.last("start", from) > -Infinity && !writers.some((name) => lookup.beginsAmid(name, from))
   );
 }
 
-function isBeginningSeen(from: number, first: TimedSign | undefined, lookup: Lookup): boolean {
-  if (first === undefined || (first.sign.detail === undefined && !isProbable(first.sign))) {
-    return true;
+/**
+ * Rule 6: who said what, if that is all that is known. To speak of the majority takes a member list,
+ * and evidence about enough of its voters.
+ */
+function findWitness(facts: OutageFacts, lookup: Lookup): ProblemFinding["witness"] {
+  const { voters, signs, writers, writersAttempts, view } = facts;
+  if (signs.length === 0 || (voters.isWhole && affectsWholeCluster(facts, lookup))) {
+    return undefined;
   }
-  const before = lookup.leadershipsBefore(from).at(-1);
-  if (before !== undefined) return before.end?.isInGap !== true;
-  return lookup.last("start", from) > -Infinity && !lookup.beginsAmid(first.by, from);
+
+  const hasSteppedDown = !!view?.hasSteppedDown && !!lookup.history.habits.groups;
+  const candidates = [...new Set(writersAttempts.map(({ candidate }) => candidate))];
+  const symptom = nameSymptom(signs, candidates.length, hasSteppedDown);
+  return { names: (candidates.length > 0 ? candidates : writers).toSorted(), symptom };
+}
+
+/**
+ * Rule 3: whether the line that dates an outage is its beginning, such as the shutdown that left too
+ * few voters. A member's complaint comes only after a timeout.
+ */
+function isBeginningSeen({ from }: Outage, causes: readonly ProblemFinding[]): boolean {
+  return during(causes, from).some(
+    (cause) => cause.from === from && (cause.began?.earliest ?? from) === from,
+  );
 }

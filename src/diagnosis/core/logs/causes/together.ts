@@ -2,10 +2,10 @@
 import { compareNames, during, groupBy } from "../../../../core/base/index.ts";
 import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
 import { NOTICED_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
-import { isSilent, lastEnd, overlapping } from "../history/links.ts";
+import { countIn, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
-import { countIn, evidenceOf } from "./evidence.ts";
+import { evidenceOf, sumOfComplaints } from "./evidence.ts";
 import { between } from "../history/fact-index.ts";
 
 /** This many short losses of contact are reported as one recurring problem. */
@@ -64,6 +64,9 @@ function lostEverybody(findings: readonly ProblemFinding[], lookup: Lookup): rea
         kind: "unreachable",
         began: changeBy(first.from),
         count: countIn(parts),
+        complaints: parts.every(({ complaints }) => complaints)
+          ? sumOfComplaints(parts.flatMap(({ complaints }) => complaints ?? []))
+          : undefined,
         evidence: parts.flatMap(({ evidence }) => evidence.slice(0, 1)),
         links: parts.flatMap(({ links = [] }) => links),
       };

@@ -2,7 +2,7 @@
  * Finds trouble that no problem explains, and the warnings near it, which need not be its cause.
  */
 import { groupBy, during } from "../../../../core/base/index.ts";
-import { type LogHistory, type TimeSpan, latestEnd } from "../history/log-history.ts";
+import { type LogHistory, type TimeSpan, latestEnd, mayHaveLedOn } from "../history/log-history.ts";
 import { silenceTells } from "../place/coverage.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../read/times.ts";
@@ -164,7 +164,7 @@ export function unexplainedLoss(history: LogHistory, problems: readonly Problem[
   const { elections } = history;
   // A member that gives up its own one-member cluster has lost nothing.
   const leaders = history.leaders.filter(({ isAlone }) => !isAlone);
-  for (const { at, term, confidence, winner, earlierLoss, firstSeen } of elections.toReversed()) {
+  for (const { at, term, confidence, winner, earlierLoss } of elections.toReversed()) {
     if ((earlierLoss?.confidence ?? confidence) !== "unknown" || winner === undefined) continue;
     const place = leaders.findLastIndex(
       (each) => each.from < at && (term === undefined || each.term !== term),
@@ -175,7 +175,7 @@ export function unexplainedLoss(history: LogHistory, problems: readonly Problem[
     if (lost === undefined || (before === undefined && lost === winner)) continue;
 
     const lostAt = Math.min(at, (before && latestEnd(before)) ?? before?.until ?? at);
-    const isSeen = before !== undefined && !(firstSeen && lostAt === at);
+    const isSeen = before?.until === lostAt && !before.isEndNoticed && !mayHaveLedOn(before);
     if (!hasCauseNear(problems, lostAt, until)) {
       return { lostLeader: lost.name, at: lostAt, until, isSeen };
     }

@@ -8,8 +8,8 @@ import { type Lookup, mayOutvote, unlessOngoing } from "../history/lookup.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isProbable, isHint } from "../read/sign.ts";
-import { countIn, evidenceOf } from "./evidence.ts";
-import { isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
+import { evidenceOf, sumOfComplaints } from "./evidence.ts";
+import { countIn, isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import { type UnreachablePeriod, blamedFor, partitionsIn } from "./failing-links.ts";
 
 export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
@@ -172,6 +172,10 @@ function findBackground(
 function isTooBrief(absence: MergedAbsence, background: Background, lookup: Lookup): boolean {
   const { from, until, how, isSplit } = absence;
   const { addedAt } = background;
+  // Rule 11: however few the complaints, only a later contact shows that the trouble passed.
+  // A peer that isn't known as a member may be one that is heard under another name.
+  const isOneName = lookup.isMember(absence.member) || lookup.leaderships.length === 0;
+  if (isOneName && dateEnd(absence, lookup)?.latest === Infinity) return false;
 
   const deposes = isSplit && lookup.leadershipAt(from) !== lookup.leadershipAt(until + NOTICE_MS);
   const isGrave = deposes || (how === "stopped" && addedAt === undefined);
@@ -220,6 +224,7 @@ function buildFinding(
     until: unlessOngoing(until),
     began: dateBeginning(absence, signs),
     ended: dateEnd(absence, lookup),
+    complaints: sumUpComplaints(absence, reports),
     count: countIn(signs),
     confidence: isOnlyProbable(absence, signs) ? "probable" : "proven",
     detail: how ?? nameFault(reports),
@@ -227,13 +232,23 @@ function buildFinding(
     hasLeft: !isOngoing && lookup.statusAt(member, until)?.life === "absent",
     forMs: isOngoing ? findSilenceMs(member, from, lookup) : undefined,
     startedAt,
-    isBooting: isOngoing && lookup.statusAt(member, lookup.end)?.why === "booting",
+    isBooting: isOngoing && isOnlyConnected(absence, signs, lookup),
     wasLeader,
     isFormerLeader,
     effect: isOut ? "no-vote" : "risk",
     evidence: quoteReports(absence, reports, lookup),
     links: current.flatMap((part) => findReportedLink(part, lookup)),
   };
+}
+
+/** Whether the member's process is connected again, although no line says that it serves. */
+function isOnlyConnected(
+  { member, how }: MergedAbsence,
+  signs: readonly TimedSign[],
+  lookup: Lookup,
+): boolean {
+  if (how !== undefined) return lookup.statusAt(member, lookup.end)?.why === "booting";
+  return lookup.next(`links ${member}`, signs.at(-1)?.lastAt ?? Infinity) < Infinity;
 }
 
 /** What was logged about an absence, and by whom. */
@@ -288,8 +303,21 @@ function dateEnd(
   { from, until, how, parts }: MergedAbsence,
   lookup: Lookup,
 ): ProblemFinding["ended"] {
-  if (how === undefined) return parts.findLast(({ link }) => link?.until === until)?.link?.ended;
-  return lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
+  if (until === Infinity) return undefined;
+  if (how !== undefined) {
+    return lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
+  }
+  return parts.findLast(({ link }) => link?.until === until)?.link?.ended ?? changeBy(until);
+}
+
+/** Rule 2: the number and the times of the lines, if they are all that is known of the absence. */
+function sumUpComplaints({ parts }: MergedAbsence, reports: Reports): ProblemFinding["complaints"] {
+  if (!parts.every(({ link }) => link?.isRepeated)) return undefined;
+  return sumOfComplaints(
+    reports.complaints.flatMap(({ sign: { basis, fault }, count, at, lastAt }) =>
+      basis === "supporting" ? [] : { count, from: at, until: lastAt, fault },
+    ),
+  );
 }
 
 /** Whether the absence is inferred from a silent log, or from signs that prove nothing. */

@@ -49,7 +49,7 @@ const FACTS_LIMIT = 2_000_000;
  * read only if a quick search finds something in them.
  */
 const OTHERS_READ = 10;
-const UNDATED = "Lines without a date and time are all placed at 00:00:00.";
+const UNDATED = "Lines without a time are all placed at 00:00:00.";
 
 /**
  * Reads all opened texts. `year` is used for timestamps that have none.

@@ -91,6 +91,8 @@ const EVIDENCE_LIMIT = 5;
 interface Cut extends Period {
   readonly member: LogMember;
   readonly lines: readonly LinePlace[];
+  /** True if `until` is only the last complaint. Otherwise it is the first line of a contact. */
+  mayLast?: boolean;
 }
 
 /** Finds the periods in which a member was cut off from the majority, or frozen. */
@@ -113,10 +115,11 @@ export function cutsIn(history: LogHistory, sources: LeadershipSources): readonl
     return known.concat(more.filter(isNew));
   });
 
-  return cuts.map(({ member, from: at, until, lines }) => {
+  return cuts.map(({ member, from: at, until, lines, mayLast }) => {
     const evidence = lines.slice(0, EVIDENCE_LIMIT).map(placeOf);
     const isOver = until > at && until < Infinity;
-    return { type: "lost-contact", member, at, ...(isOver && { until }), evidence };
+    const end = isOver && ({ until, endBound: mayLast ? "later" : "earlier" } as const);
+    return { type: "lost-contact", member, at, ...end, evidence };
   });
 }
 
@@ -138,7 +141,8 @@ function withoutPeers(history: LogHistory): readonly Cut[] {
       if (open?.until !== Infinity) {
         if (isCut) cuts.push({ member, from: at, until: Infinity, lines: link.signs });
       } else if (!isCut && at < Infinity) {
-        open.until = link.ended?.earliest ?? at;
+        open.until = link.isRepeated ? link.ended.earliest : at;
+        open.mayLast = link.isRepeated;
       }
     }
 

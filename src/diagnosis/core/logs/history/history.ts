@@ -3,6 +3,7 @@ import { extended, only } from "../../../../core/base/index.ts";
 import { coverageOf } from "../place/coverage.ts";
 import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
 import { endsOf } from "../place/member-ends.ts";
+import { mixedLinesNote } from "../place/members/anonymous-sources.ts";
 import { signsOfGroup } from "../place/timed-signs.ts";
 import { doubtOfComplaints, hasOnlyComplaints } from "../read/filtered-lines.ts";
 import { doubtOfControllerLog, findLeaderSource } from "../read/leader-source.ts";
@@ -65,10 +66,10 @@ export function historyIn(
 ): IndexedHistory {
   const { members, clocks, habits, group, groups, isTimeGuessed, unowned } = evidence;
   const ofGroup = only(evidence.facts, (fact) => isOfGroup(fact, evidence));
-  const facts = tidyFacts(ofGroup, members, habits);
+  const ends = endsOf(evidence.facts, clocks, logs);
+  const facts = tidyFacts(ofGroup, members, habits, ends);
   const index = new FactIndex(facts, members.named);
   const writers = members.all.filter(({ files }) => files.length > 0);
-  const ends = endsOf(evidence.facts, clocks, logs);
   const unfetched = new Set(
     writers.filter(({ files }) => files.some((file) => unfetchedFiles.has(file))),
   );
@@ -158,12 +159,18 @@ function leftOutOf(
   logs: ReadLogs,
   { members, usedFiles, unowned }: LogEvidence,
   signs: readonly LinePlace[],
-): Pick<LogHistory, "mixedFiles" | "unusedFiles"> {
+): Pick<LogHistory, "mixedFiles" | "mixedNotes" | "unusedFiles"> {
   const facts = members.unowned.filter(
     ({ fact }) => fact.type === "role" || members.all.length === 0,
   );
   const mixedFiles = [...new Set([...facts, ...unowned].map(({ file }) => file))];
   const used = new Set([...usedFiles, ...signs.map(({ file }) => file), ...mixedFiles]);
   const unusedFiles = logs.files.filter((file) => !used.has(file));
-  return { mixedFiles, unusedFiles };
+  const mixedNotes = mixedFiles.map((file) => {
+    const own = members.unowned.filter((each) => each.file === file);
+    const lines = [...own, ...unowned.filter((each) => each.file === file)].map(({ line }) => line);
+    return mixedLinesNote(file, own, new Set(lines).size);
+  });
+
+  return { mixedFiles, mixedNotes, unusedFiles };
 }

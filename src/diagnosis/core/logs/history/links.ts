@@ -1,7 +1,6 @@
 /** Works out which links between members failed, and when. Members are identified by name. */
-import { entryOf, groupBy, memoizeWeak } from "../../../../core/base/index.ts";
+import { entryOf, groupBy } from "../../../../core/base/index.ts";
 import { changeBetween, changeBy } from "../../../../core/problems/index.ts";
-import { silenceTells } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { saidOf } from "../read/records/wording.ts";
 import { isProbable } from "../read/sign.ts";
@@ -9,13 +8,12 @@ import {
   CLOCK_ERROR_MS,
   NOTICED_MS,
   NOTICE_MS,
-  QUIET_MS,
   RETRY_MS,
   SAME_EVENT_MS,
   SETTLE_MS,
 } from "../read/times.ts";
 import { dropTimesIn } from "./dropped-peers.ts";
-import { around, firstFrom, between } from "./fact-index.ts";
+import { around, firstFrom, between, justAfter } from "./fact-index.ts";
 import type { FailedLink, MemberEvent, Period, TimedSign } from "./log-history.ts";
 import type { Happening, Lookup } from "./lookup.ts";
 
@@ -29,6 +27,10 @@ export const isAnswer = (timed?: TimedSign): boolean => timed?.sign.detail === "
  */
 export function isSilent({ fault }: Pick<FailedLink, "fault">): boolean {
   return fault === "timed out" || fault === "no route";
+}
+
+export function countIn(signs: readonly { readonly count: number }[]): number {
+  return signs.reduce((sum, { count }) => sum + count, 0);
 }
 
 export function lastEnd(periods: readonly Period[]): number {
@@ -133,17 +135,17 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
     let first = 0;
     for (const [index, sign] of all.entries()) {
       const answer = answers[firstFrom(answers, sign.lastAt)];
-      const until = Math.min(
-        linkMended(sign, peer, lookup),
+      const contactAt = Math.min(
+        findContact(sign, peer, lookup),
         answer?.at ?? Infinity,
         droppedAt(sign),
       );
 
       const next = all[index + 1];
-      if (next !== undefined && (until > next.at || isNextAttempt(sign, next))) continue;
+      if (next !== undefined && next.at < contactAt && isRepeat(sign, next, lookup)) continue;
 
       const spell = all.slice(first, index + 1);
-      if (showFailure(spell, lookup)) own.push(linkOf(spell, until, lookup));
+      if (showFailure(spell, lookup)) own.push(linkOf(spell, contactAt, lookup));
       first = index + 1;
     }
 
@@ -153,20 +155,19 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
   return found.toSorted((a, b) => a.from - b.from);
 }
 
-const lastTroubleIn = memoizeWeak(
-  (signs: readonly TimedSign[]): number =>
-    signs.findLast(({ sign }) => sign.basis !== "supporting")?.lastAt ?? -Infinity,
-);
-
 /** Supporting lines need a real complaint beside them, or the loss of that peer as the leader. */
-function showFailure(signs: readonly TimedSign[], { history }: Lookup): boolean {
-  const followsLoss = ({ by, peer, at }: TimedSign): boolean => {
-    const names = history.members.find(({ name }) => name === peer)?.names ?? [];
-    return between(history.facts, at - NOTICE_MS, at + 1).some(
-      ({ fact, owner }) => owner.name === by && !fact.leader && names.includes(fact.lost ?? ""),
-    );
-  };
-  return signs.some(({ sign }) => sign.basis !== "supporting") || signs.some(followsLoss);
+function showFailure(signs: readonly TimedSign[], lookup: Lookup): boolean {
+  return signs.some(
+    (each) => each.sign.basis !== "supporting" || followsLoss(each, NOTICE_MS, lookup),
+  );
+}
+
+/** Whether the writer had just lost that peer as its leader. */
+function followsLoss({ by, peer, at }: TimedSign, withinMs: number, { history }: Lookup): boolean {
+  const names = history.members.find(({ name }) => name === peer)?.names ?? [];
+  return between(history.facts, at - withinMs, at + 1).some(
+    ({ fact, owner }) => owner.name === by && !fact.leader && names.includes(fact.lost ?? ""),
+  );
 }
 
 /**
@@ -174,24 +175,75 @@ function showFailure(signs: readonly TimedSign[], { history }: Lookup): boolean 
  * such as the closing of an idle connection.
  */
 function withoutIdleClosings(signs: readonly TimedSign[], lookup: Lookup): readonly TimedSign[] {
-  const { complainsEveryMs } = lookup.history.habits;
-  if (complainsEveryMs === undefined) return signs;
-  const periods = signs.map((timed) => ({
-    timed,
-    from: timed.at,
-    until: timed.lastAt + (timed.sign.repeatsInMs ?? complainsEveryMs),
-  }));
+  if (lookup.history.habits.complainsEveryMs === undefined) return signs;
+  const periods = signs.map((timed) => ({ timed, from: timed.at, until: dueAt(timed, lookup) }));
   const runs = overlapping(periods).map((run) => run.map(({ timed }) => timed));
   return runs.filter((run) => showFailure(run, lookup)).flat();
 }
 
-/** Whether the timeout that `next` states covers the time since the complaint before it. */
-function isNextAttempt({ lastAt }: TimedSign, next: TimedSign): boolean {
-  const { waitedMs } = next.sign;
-  return waitedMs !== undefined && next.at - waitedMs <= lastAt + SETTLE_MS;
+/**
+ * By when a complaint is repeated, if its cause lasts. Infinity if the line states the peer's state,
+ * which holds until another line ends it.
+ */
+function dueAt(complaint: TimedSign, lookup: Lookup): number {
+  const { sign, lastAt } = complaint;
+  const everyMs = isOnlyAsking(complaint, lookup) ? RETRY_MS : Infinity;
+  return lastAt + (sign.repeatsInMs ?? lookup.history.habits.complainsEveryMs ?? everyMs);
 }
 
-function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): FailedLink {
+/** Whether all that is known of the peer is that it asks for votes, and is turned away each time. */
+function isOnlyAsking({ sign, peer = "" }: TimedSign, lookup: Lookup): boolean {
+  return sign.detail === "disrupts" && lookup.endOf(peer) === -Infinity;
+}
+
+/** Whether `next` comes in time, or states a timeout that covers the time since the complaint. */
+function isRepeat(complaint: TimedSign, next: TimedSign, lookup: Lookup): boolean {
+  const triedAt = next.at - (next.sign.waitedMs ?? -Infinity);
+  return next.at < dueAt(complaint, lookup) || triedAt <= complaint.lastAt + SETTLE_MS;
+}
+
+/**
+ * Rule 2: whether complaints that no contact follows are an ongoing problem. They must go on to the
+ * end of the logs, and be repeated or have an effect that a line states.
+ */
+function lastsToEnd(last: TimedSign, lookup: Lookup): boolean {
+  const { by, peer = "", at, lastAt, sign } = last;
+  const due = dueAt(last, lookup);
+  // A prober that stays quiet after its member has rejoined no longer finds the fault.
+  const back =
+    sign.lags && lookup.isAlone(by, lastAt) ? lookup.next(`joins ${by}`, lastAt) : Infinity;
+  if (due === Infinity) return lookup.endOf(by) <= back + RETRY_MS;
+
+  const isAlone = lookup.isAlone(by, lookup.end);
+  if (due < (isAlone ? lookup.endOf(by) : lookup.end) || hasStoppedCalling(last, lookup)) {
+    return false;
+  }
+  if (isAlone) return true;
+
+  const recent = between(lookup.signsAbout(peer), at - (due - lastAt), Infinity);
+  if (countIn(recent.filter((each) => each.sign.basis !== "supporting")) > 1) return true;
+
+  // Only the peer's host refuses or closes. An excerpt without a leader has nothing but its lines.
+  const isStated = sign.fault === "refused" || sign.fault === "closed";
+  const isAllThereIs = lookup.leaderships.length === 0 && (!isProbable(sign) || !sign.fault);
+  return isStated || isAllThereIs || followsLoss(last, NOTICED_MS, lookup);
+}
+
+/** Whether the writer has become a follower, which calls nobody. Its last calls may fail late. */
+function hasStoppedCalling({ by, lastAt }: TimedSign, lookup: Lookup): boolean {
+  const { complainsEveryMs, namesLeader } = lookup.history.habits;
+  // A member that fails to get elected may be a follower between two attempts.
+  if (complainsEveryMs === undefined || (namesLeader && lookup.isAlone(by, lookup.end))) {
+    return false;
+  }
+
+  const calledAt = Math.max(lookup.last(`alone ${by}`, lastAt), lookup.last(`joins ${by}`, lastAt));
+  const wasFollower = lookup.last(`follower ${by}`, lastAt) > calledAt;
+  return (wasFollower ? lastAt : lookup.next(`follower ${by}`, lastAt)) + NOTICE_MS < lookup.end;
+}
+
+/** The link that these complaints show. `contactAt` is the first contact after them, if any. */
+function linkOf(signs: readonly TimedSign[], contactAt: number, lookup: Lookup): FailedLink {
   const first = signs[0] as TimedSign;
   const { by, peer = "" } = first;
   const from = silentSince(first, lookup);
@@ -204,15 +256,19 @@ function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Fai
     lookup.history.habits.retry?.test(saidOf(first)) !== true &&
     !lookup.beginsAmid(by, from);
 
-  const isEndLogged = [lookup.history.facts, lookup.history.signs].some(
-    (lines) => lines[firstFrom(lines, until)]?.at === until,
-  );
+  const last = signs.at(-1) ?? first;
+  const due = dueAt(last, lookup);
+  const holds = contactAt < Infinity ? contactAt <= due : lastsToEnd(last, lookup);
+  const until = holds ? contactAt : justAfter(last.lastAt);
   const began = changeBy(from, isEvent || isAnswer(first));
-  const ended = isEndLogged ? undefined : changeBetween(signs.at(-1)?.lastAt ?? from, until);
   const faults = signs.flatMap(({ sign }) => sign.fault ?? []);
   const fault = faults.findLast((each) => each !== "closed") ?? faults[0];
 
-  return { by, peer, from, until, began, ended, fault, signs };
+  const isRepeated = lookup.history.habits.complainsEveryMs !== undefined || !holds;
+  const isEndSeen = [by, peer].some((end) => lookup.last(`connects ${end}`, until) === until);
+  const ended = isRepeated ? changeBetween(last.lastAt, contactAt) : changeBy(until, isEndSeen);
+
+  return { by, peer, from, until, began, ended, isRepeated, fault, signs };
 }
 
 /**
@@ -254,118 +310,63 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
   return alone <= led + CLOCK_ERROR_MS ? Math.min(overdue, alone) : overdue;
 }
 
-/**
- * Whether a leader's log falls silent after a complaint, and then resumes with the same complaint.
- * The link has then stayed down, if the leader would have logged the peer's return (rule 1).
- */
-function leadsAcrossGap({ by, lastAt }: TimedSign, peer: string, lookup: Lookup): boolean {
-  if (!lookup.history.habits.leadersOnly?.includes("reconnected")) return false;
-  const next = lookup.next(`writes ${by}`, lastAt);
-  if (next - lastAt <= RETRY_MS || !lookup.leads(by, lastAt) || !lookup.leads(by, next)) {
-    return false;
-  }
-  return around(lookup.complaintsOf(peer), next).some((each) => each.by === by);
-}
-
-/** When the link works again after this complaint, or stops mattering. */
-function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number {
+/** The first line after a complaint which shows that the link works, or no longer matters. */
+function findContact(complaint: TimedSign, peer: string, lookup: Lookup): number {
   const { by, lastAt, sign } = complaint;
+  const { habits } = lookup.history;
   const next = (event: Happening): number => lookup.next(event, lastAt);
 
   // Don't take a disruptive member's vote requests for a recovery: they are the problem.
-  const isAsking = sign.detail === "disrupts" && lookup.endOf(peer) === -Infinity;
-  const quiet = lookup.endOf(by) > lastAt + RETRY_MS ? lastAt + NOTICE_MS : Infinity;
-  if (isAsking) return Math.min(next(`joins ${by}`), quiet);
+  if (isOnlyAsking(complaint, lookup)) return next(`joins ${by}`);
 
-  const ends = [
+  // Any member's contact counts once the writer no longer calls the peer, or its log has ended.
+  const isIdle = habits.complainsEveryMs !== undefined && !lookup.leads(by, lastAt);
+  const gone = Math.min(next(`start ${by}`), lookup.endOf(by), dueAt(complaint, lookup));
+  const since = isIdle ? lastAt : Math.max(gone, lastAt);
+  const contacts = [
     lookup.nextAfterLine(`hears ${by} ${peer}`, complaint),
     next(`hears ${peer} ${by}`),
+    next(`joins ${peer}`),
+    lookup.next(`heard ${peer}`, since),
   ];
+
+  // A port is open again once its process takes a role.
+  if (sign.fault === "refused") {
+    contacts.push(lookup.next(`writes ${peer}`, Math.max(gone, lastAt)));
+    if (habits.complainsEveryMs !== undefined) contacts.push(next(`follower ${peer}`));
+  }
+
   if (lookup.isMember(peer)) {
-    ends.push(next(`absent ${peer}`), next(`absent ${by}`));
-  }
-  // A host name can't be matched to its IP address, so any new connection counts for it.
-  // An Erlang node has only one name, so another node's return says nothing about it.
-  else if (!lookup.history.habits.connectsNodes) {
-    ends.push(next(/[a-z]/i.test(hostOf(peer)) ? `connects ${by}` : `hears ${by} ${hostOf(peer)}`));
+    contacts.push(next(`absent ${peer}`), next(`absent ${by}`));
+  } else if (!habits.connectsNodes) {
+    // A host name can't be matched to its IP address, so any new connection counts for it.
+    const host = hostOf(peer);
+    contacts.push(next(/[a-z]/i.test(host) ? `connects ${by}` : `hears ${by} ${host}`));
   }
 
-  // After the complainer restarts or its log ends, it is enough that anyone hears from the peer.
-  const gone = Math.min(next(`start ${by}`), lookup.endOf(by));
-  ends.push(lookup.next(`heard ${peer}`, Math.max(gone, lastAt)), next(`joins ${peer}`));
-
-  // A refused connection is also over if the peer logs anything after that.
-  if (sign.fault === "refused") ends.push(lookup.next(`writes ${peer}`, Math.max(gone, lastAt)));
-  // If the complainer rejoins while the peer keeps running, a persistent fault would be logged again.
+  // If the writer rejoins while the peer keeps running, a lasting fault would be logged again.
   const back = next(`joins ${by}`);
-  if (lookup.next(`writes ${peer}`, back) < lookup.next(`start ${peer}`, lastAt)) ends.push(back);
+  if (lookup.next(`writes ${peer}`, back) < next(`start ${peer}`)) contacts.push(back);
 
-  // A prober that stays quiet after its member rejoins shows that the fault is over (rule 2).
-  if (sign.lags && lookup.isAlone(by, lastAt) && lookup.endOf(by) > back + RETRY_MS) {
-    ends.push(back + NOTICE_MS);
-  }
-
-  // Filtered logs never show a reconnection. Assume one if the peer logs after the complaints stop.
+  // Filtered logs never show a reconnection, but a peer that was gone is back once it logs again.
   const wasGone = sign.fault === "refused" || sign.fault === "closed";
   if (lookup.history.isInconclusive && wasGone && lookup.endOf(peer) > lastAt + NOTICE_MS) {
-    ends.push(lastAt + NOTICE_MS);
+    contacts.push(lookup.endOf(peer));
   }
 
-  const complainsEveryMs = sign.repeatsInMs ?? lookup.history.habits.complainsEveryMs;
-  if (complainsEveryMs !== undefined) {
-    // A member's last calls may fail late.
-    ends.push(lastCallAfter(complaint, lookup) + NOTICE_MS);
-    if (!lookup.leads(by, lastAt)) ends.push(next(`heard ${peer}`), next(`start ${by}`));
-
-    // Once the peer logs a role its port is open, even if the leader is slow to log replication.
-    if (sign.fault === "refused") ends.push(next(`follower ${peer}`));
-    // Without a leader or a start, a pause between complaints may be lines that were left out.
-    const { coverage, signs } = lookup.history;
-    const isWhole = lookup.last("start", lastAt) > -Infinity;
-    const due = isWhole ? lastAt + complainsEveryMs : lastTroubleIn(signs) + QUIET_MS;
-    if (leadsAcrossGap(complaint, peer, lookup)) {
-      ends.push(next(`start ${peer}`));
-    } else if (
-      lookup.leaderships.length > 0
-        ? lookup.end > lastAt + complainsEveryMs
-        : silenceTells(coverage.get(by), lastAt, due)
-    ) {
-      ends.push(Math.min(next(`start ${peer}`), lastAt + complainsEveryMs));
-    }
-  }
-
-  const until = Math.min(...ends);
-  return until > lookup.end ? portOpened(complaint, peer, lookup) : until;
+  const contactAt = Math.min(...contacts);
+  return contactAt < Infinity ? contactAt : findOpenPort(complaint, peer, lookup);
 }
 
-/** When the complainer stops connecting to the others, which only leaders and candidates do. */
-function lastCallAfter({ by, lastAt }: TimedSign, lookup: Lookup): number {
-  // A member that fails to get elected may be a follower between two attempts.
-  if (lookup.history.habits.namesLeader && lookup.isAlone(by, lastAt)) {
-    return lookup.next(`follower ${by}`, lookup.next(`joins ${by}`, lastAt) - 1);
-  }
-  const isActive =
-    lookup.last(`follower ${by}`, lastAt) <=
-    Math.max(lookup.last(`alone ${by}`, lastAt), lookup.last(`joins ${by}`, lastAt));
-  return isActive ? lookup.next(`follower ${by}`, lastAt) : lastAt;
-}
-
-/**
- * When any member reached a peer that had refused connections, provided that the complainer's log
- * goes on without another complaint. Otherwise infinite.
- */
-function portOpened({ by, lastAt, sign }: TimedSign, peer: string, lookup: Lookup): number {
+/** When any member reached a peer that had refused connections, if no complaint follows that. */
+function findOpenPort({ by, lastAt, sign }: TimedSign, peer: string, lookup: Lookup): number {
   if (sign.fault !== "refused") return Infinity;
-  const isMember = lookup.isMember(peer);
-
   // A process that was running all along may be behind a firewall that rejects only this link.
-  const since = isMember ? lookup.next(`start ${peer}`, lastAt) : lastAt;
-  if (since === Infinity) return Infinity;
-
-  const contacts = lookup.history.members.map(({ name }) =>
-    lookup.next(`hears ${name} ${peer}`, since),
+  const since = lookup.isMember(peer) ? lookup.next(`start ${peer}`, lastAt) : lastAt;
+  const { members } = lookup.history;
+  const reachedAt = Math.min(
+    ...members.map(({ name }) => lookup.next(`hears ${name} ${peer}`, since)),
   );
-  const reachedAt = Math.min(...contacts);
   if (lookup.endOf(by) <= reachedAt + NOTICE_MS) return Infinity;
 
   const last = lookup.complaintsOf(peer).findLast((each) => each.by === by);

@@ -6,14 +6,7 @@ import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { type KeptFact, startsUp } from "../read/log-fact.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
-import {
-  CLOCK_ERROR_MS,
-  NOTICE_MS,
-  QUIET_MS,
-  RETRY_MS,
-  SETTLE_MS,
-  STARTING_MS,
-} from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
 import { type FactIndex, between, firstFrom, justAfter, lastBy, timeAfter } from "./fact-index.ts";
 import { type HowDown, type LogHistory, type TimedFact, historyEnd } from "./log-history.ts";
 
@@ -258,25 +251,18 @@ export class Lives {
 
   /**
    * Whether a connection to a member that is down may come from its boot. It is back only when its
-   * own log resumes, or a peer announces it later. If neither happens for long, the connection was
-   * the end of a partition, after which Mnesia announces nobody.
+   * own log resumes, or a peer announces it.
    */
   #mayBeBooting(member: LogMember, timed: TimedFact): boolean {
-    const { habits, facts } = this.#sources;
-    const { at } = timed;
-    const down = habits.connectsNodes ? this.#ongoing(member) : undefined;
-    if (down === undefined || at - down.at <= SETTLE_MS) return false;
-    if (this.#announces(member, timed)) return false;
-    return (
-      Math.min(this.nextStart(member, at), this.end) <= at + QUIET_MS ||
-      between(facts, at, at + QUIET_MS).some((later) => this.#announces(member, later))
-    );
+    const down = this.#sources.habits.connectsNodes ? this.#ongoing(member) : undefined;
+    return down !== undefined && timed.at - down.at > SETTLE_MS && !this.#announces(member, timed);
   }
 
   /** Whether the fact says that the member serves. Khepri also says so on any new connection. */
   #announces(member: LogMember, { fact, owner, at }: TimedFact): boolean {
     const { facts, members } = this.#sources;
     if (!fact.isClustered || members.named(fact.other) !== member) return false;
+    if (fact.isRunning) return true;
     return !between(facts, at - CLOCK_ERROR_MS, justAfter(at)).some(
       ({ fact: { type, other, isClustered }, owner: by }) =>
         type === "reconnected" && !isClustered && by === owner && other === fact.other,

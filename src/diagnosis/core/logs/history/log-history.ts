@@ -36,12 +36,9 @@ export type CauseKind =
   | "late-heartbeats"
   /** The member took too long to apply entries. */
   | "slow-apply"
-  /** The member's clock jumped. */
-  | "clock-jump"
   | "transfer"
   /** The leader stepped down voluntarily, without naming a successor. */
   | "resigned"
-  | "added"
   | "removed"
   /** The leader saw a newer term and stepped down. No line says how that term came about. */
   | "newer-term"
@@ -70,6 +67,8 @@ export interface MemberEvent {
   readonly at: number;
   /** When the member was back. For a restart, this is when its log resumes. */
   readonly until?: number;
+  /** For a lost contact: on which side of `until` it may really have ended. */
+  readonly endBound?: "earlier" | "later" | undefined;
   /** For a restart: when the member had been told to stop. */
   readonly shutDownAt?: number;
   readonly evidence: readonly LinePlace[];
@@ -103,6 +102,8 @@ export interface LogLeadership {
    * `isInGap` means that no log covers the end.
    */
   readonly end?: When & { readonly isInGap?: true };
+  /** True if the end is dated by its news, such as a follower's timeout, and may be earlier. */
+  readonly isEndNoticed?: boolean;
   /** True if neither the winner's line nor a vote dates the win: it may be long before `from`. */
   readonly isHearsay?: boolean;
   /** True if the member led only its own cluster of one, before it joined the others. */
@@ -199,8 +200,10 @@ export interface FailedLink extends Period {
   readonly by: string;
   readonly peer: string;
   readonly began: When;
-  /** The range in which the failure ended, if no line gives the exact time. */
-  readonly ended: When | undefined;
+  /** The range in which the failure ended. `latest` is Infinity if no line shows a later contact. */
+  readonly ended: When;
+  /** True if the system repeats the complaint, so that only the times of its lines are known. */
+  readonly isRepeated: boolean;
   /** The link's last error. "closed" says little, so any other error is preferred. */
   readonly fault: LinkFault | undefined;
   readonly signs: readonly TimedSign[];
@@ -319,6 +322,8 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   readonly areAllMembersKnown: boolean;
   /** Files that mix lines of several members without saying who wrote them. */
   readonly mixedFiles: readonly string[];
+  /** For each of them, a note on what was seen and what was left out. */
+  readonly mixedNotes: readonly string[];
   /** The periods that each member's own log covers, keyed by the member's name. */
   readonly coverage: ReadonlyMap<string, Coverage>;
   /** When each member's own logs begin, at the latest. */

@@ -7,7 +7,7 @@ import { possibleWriters } from "../place/members/possible-writers.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 import type { KeptFact } from "../read/log-fact.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
-import { NOTICE_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import {
   type FactIndex,
   type Timestamped,
@@ -38,6 +38,7 @@ import { majorityAmong } from "./majority.ts";
  * - `follower M`: M becomes a follower.
  * - `heard M`: any other member hears from M.
  * - `hears W M`: W hears from M.
+ * - `links M`: an Erlang node without a log connects to another, which doesn't show that it serves.
  * - `connects M`: M has a new connection.
  * - `writes M`: M logs a fact.
  * - `complains M`: M logs a sign of a problem.
@@ -46,7 +47,7 @@ import { majorityAmong } from "./majority.ts";
 export type Happening =
   | "start"
   | `${"start" | "joins" | "alone" | "follower" | "heard" | "connects"} ${string}`
-  | `${"writes" | "complains" | "absent"} ${string}`
+  | `${"writes" | "complains" | "absent" | "links"} ${string}`
   | `hears ${string} ${string}`;
 
 /**
@@ -230,7 +231,7 @@ export class Lookup {
 
     const [kind, ...words] = event.split(" ");
     const who = words.join(" ");
-    if (kind === "heard" || kind === "hears") {
+    if (kind === "heard" || kind === "hears" || kind === "links") {
       this.#heard ??= this.#contacts();
       return this.#heard.get(event) ?? [];
     }
@@ -256,6 +257,10 @@ export class Lookup {
     facts.forEach((timed) => {
       const said = heardIn(timed.fact);
       if (said === undefined) return;
+      if (this.#isBareLink(timed, names.get(said) ?? said)) {
+        entryOf(byEvent, `links ${names.get(said) ?? said}`, () => []).push(timed);
+        return;
+      }
 
       const lists = entryOf(known.of(timed.owner), said, () => {
         const { name } = timed.owner;
@@ -268,6 +273,12 @@ export class Lookup {
     });
 
     return byEvent;
+  }
+
+  /** Whether the line says only that an Erlang node has connected, and its own log says no more. */
+  #isBareLink({ fact, at }: TimedFact, peer: string): boolean {
+    if (!this.history.habits.connectsNodes || fact.type !== "reconnected") return false;
+    return !fact.isClustered && this.endOf(peer) < at - CLOCK_ERROR_MS;
   }
 }
 

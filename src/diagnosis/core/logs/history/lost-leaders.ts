@@ -7,7 +7,10 @@ import { type FactIndex, between, justAfter } from "./fact-index.ts";
 import { votersAt } from "./majority.ts";
 import { type LogHistory, type LogLeadership, type TimedFact, latestEnd } from "./log-history.ts";
 
-interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits" | "voters"> {
+interface LeaderSources extends Pick<
+  LogHistory,
+  "facts" | "leaders" | "habits" | "voters" | "namedLeaders"
+> {
   readonly index: FactIndex;
   readonly members: LogMembers;
 }
@@ -87,7 +90,11 @@ function reviseLeader(
   const { at } = election;
   const until = before === undefined ? -Infinity : (before.until ?? Infinity);
   const hasEnded = until < at;
-  const isOutdated = hasEnded && mayHaveMissedLeader(election, failed, before, until);
+  // An announced leader ends all earlier causes, although no line shows its election.
+  const isReplaced = (): boolean =>
+    between(sources.namedLeaders, justAfter(until), at).some(({ how }) => how === "announced");
+  const isOutdated =
+    hasEnded && (mayHaveMissedLeader(election, failed, before, until) || isReplaced());
 
   // Believe the candidate only if no known leader still leads: it may have been cut off for long.
   if (lost !== undefined && hasEnded && (isOutdated || lost !== before?.leader)) {

@@ -4,7 +4,14 @@
 import type { LogMember } from "../place/members/members.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
 import { isHint } from "../read/sign.ts";
-import { CLOCK_ERROR_MS, NOTICED_MS, SETTLE_MS, STARTING_MS, UNWATCHED_MS } from "../read/times.ts";
+import {
+  AT_ONCE_MS,
+  CLOCK_ERROR_MS,
+  NOTICED_MS,
+  SETTLE_MS,
+  STARTING_MS,
+  UNWATCHED_MS,
+} from "../read/times.ts";
 import { LeaderDoubts } from "./doubts.ts";
 import { between, justAfter } from "./fact-index.ts";
 import { type LifeSources, type Lives, heardIn } from "./lives.ts";
@@ -396,8 +403,23 @@ export class OpenLeadership {
     const uncovered = this.#uncoveredBefore(at) ?? this.#missedBefore(at);
     const earliest = Math.max(this.leadership.from, uncovered ?? at);
     this.leadership.until = earliest;
+    this.leadership.isEndNoticed = latest <= earliest && !this.#isEndLogged(earliest);
     const end = { earliest, latest: Math.max(earliest, latest) };
     this.leadership.end = lacksLines || uncovered !== undefined ? { ...end, isInGap: true } : end;
+  }
+
+  /** Rule 3: whether a line at `at` is the end itself: the leader's own, or its connection closes. */
+  #isEndLogged(at: number): boolean {
+    const { index } = this.#sources;
+    const { leader } = this.leadership;
+    const isOwn = ({ fact }: TimedFact): boolean =>
+      fact.role === "follower" || fact.type === "trouble" || fact.type === "transferred";
+    return (
+      index.find(leader, at, at + AT_ONCE_MS, isOwn) !== undefined ||
+      index
+        .about(leader, at, at)
+        .some(({ fact }) => fact.loss === "closed" || fact.type === "peer-down")
+    );
   }
 
   /** If lines are missing before `at`, the last time at which the leadership is known (rule 3). */

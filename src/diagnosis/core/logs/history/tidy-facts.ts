@@ -1,12 +1,12 @@
 /** Corrects facts that mean something else in the context of the lines around them. */
-import { mapSome } from "../../../../core/base/index.ts";
+import { groupBy, mapSome } from "../../../../core/base/index.ts";
 import { addressBook } from "../place/members/addresses.ts";
 import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import type { Habits, LogRole } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { factRecord } from "../read/records/fact-record.ts";
-import { CLOCK_ERROR_MS, SETTLE_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, SETTLE_MS } from "../read/times.ts";
 import type { TimedFact } from "./log-history.ts";
 import { withProcessStarts } from "./process-starts.ts";
 
@@ -17,8 +17,9 @@ export function tidyFacts(
   facts: readonly TimedFact[],
   members: LogMembers,
   habits: Habits,
+  ends: ReadonlyMap<LogMember, number>,
 ): readonly TimedFact[] {
-  const roles = withNoticedRoles(withAnnouncedLeaders(facts));
+  const roles = withNoticedRoles(withAnnouncedLeaders(facts, ends));
   const told = withConfirmedLeaders(habits.announcesStepDown ? withLastStepDown(roles) : roles);
   return withTruePeers(withoutFalseLeaders(withProcessStarts(told, habits), members), members);
 }
@@ -27,19 +28,46 @@ export function tidyFacts(
  * Makes a member follow the leader that its application announces, but only if Raft's own lines are
  * missing. They tell a leader that the member has heard from one that it merely remembers.
  */
-function withAnnouncedLeaders(facts: readonly TimedFact[]): readonly TimedFact[] {
+function withAnnouncedLeaders(
+  facts: readonly TimedFact[],
+  ends: ReadonlyMap<LogMember, number>,
+): readonly TimedFact[] {
   if (!besideElections(facts).some(({ fact }) => fact.type === "announced")) return facts;
 
   const withRoles = new Set<LogMember>();
   for (const { fact, owner } of facts) if (fact.type === "role") withRoles.add(owner);
 
+  const remembered = findRemembered(facts, ends);
   return mapSome(facts, (timed): TimedFact | undefined => {
     const { fact, owner, term = 0 } = timed;
     if (fact.type !== "announced") return timed;
-    if (withRoles.has(owner)) return undefined;
+    if (withRoles.has(owner) || remembered.has(timed)) return undefined;
     const { leader } = fact;
     return factRecord(timed, owner, { type: "follows", ...(leader && { leader }), term });
   });
+}
+
+/**
+ * The announcements that may only repeat what a new process has read from its disk. One is believed
+ * if its term is new, or if the log goes on for an election timeout without another.
+ */
+function findRemembered(
+  facts: readonly TimedFact[],
+  ends: ReadonlyMap<LogMember, number>,
+): ReadonlySet<TimedFact> {
+  const news = facts.filter(({ fact }) => ["announced", "noticed", "started"].includes(fact.type));
+  const remembered = new Set<TimedFact>();
+  for (const [owner, own] of groupBy(news, (timed) => timed.owner)) {
+    let term = Infinity;
+    own.forEach((timed, place) => {
+      const isFirst = own[place - 1]?.fact.type === "started" && timed.fact.leader !== undefined;
+      const heldMs = (own[place + 1]?.at ?? ends.get(owner) ?? timed.at) - timed.at;
+      if (isFirst && (timed.term ?? 0) <= term && heldMs < NOTICED_MS) remembered.add(timed);
+      term = timed.term ?? term;
+    });
+  }
+
+  return remembered;
 }
 
 /**

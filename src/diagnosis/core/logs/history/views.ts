@@ -37,7 +37,7 @@ export class OwnViews {
       this.end(at);
     }
 
-    this.#hadLeader ||= isLed;
+    this.#hadLeader = isLed || (this.#hadLeader && fact.type !== "started");
     this.#role = fact.role ?? (isStepDown(timed, sources.habits) ? "leader" : this.#role);
     this.#term = timed.term ?? this.#term;
   }

@@ -15,6 +15,7 @@ import {
 import { termIn } from "./records/fact-record.ts";
 import { MARK } from "./search/line-block.ts";
 import { tellsOfProblem } from "./signs/signs-in-line.ts";
+import { timesOfDay } from "./wrappers/timestamps.ts";
 import type { UnreadLines } from "./unread-lines.ts";
 
 /**
@@ -37,7 +38,7 @@ export class LineIntake {
 
   /**
    * Call this after the last file. It uses the lines without a time if no other line gave a fact,
-   * and counts them as unread otherwise. Returns whether they were used.
+   * and counts them as unread otherwise. Returns whether they were used without even a time of day.
    */
   takeUndated(): boolean {
     const lines = this.#undated.splice(0);
@@ -45,15 +46,20 @@ export class LineIntake {
       found?.facts?.some(({ fact }) => fact.type === "role" || fact.type === "noticed") === true ||
       tellsOfProblem({ text, marks }, line, found);
     const isUsed = this.#log.facts.length === 0 && lines.some(({ candidate }) => tells(candidate));
+    const times = isUsed
+      ? timesOfDay(lines.map(({ file, candidate }) => ({ file, text: candidate.text })))
+      : undefined;
     for (const [at, { candidate, ...place }] of lines.entries()) {
       if (isUsed) {
-        this.#take({ ...place, time: { at, precisionMs: 1, hasZone: false } }, candidate);
+        const time = times?.[at] ?? { at, precisionMs: 1, hasZone: false };
+        this.#take({ ...place, time }, candidate);
+        if (times !== undefined) this.#unread.assume("date", place.file);
       } else {
         this.#skip(place, candidate);
       }
     }
 
-    return isUsed;
+    return isUsed && times === undefined;
   }
 
   get hasUndated(): boolean {

@@ -128,6 +128,8 @@ export type LogFact =
       readonly other: string;
       /** `other` is a server of the writer's cluster, and not just one that asks to join. */
       readonly isClustered?: true;
+      /** The server on `other` has been running all along. */
+      readonly isRunning?: true;
     } & PeerAddress)
   /** The line shows only that the writer exists, and `other` too if that is given. */
   | ({ readonly type: "mentions"; readonly other?: string; readonly address?: string } & Labels)

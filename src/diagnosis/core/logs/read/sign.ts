@@ -12,10 +12,10 @@ import type { LinkFault } from "../../../../core/stream/protocol/index.ts";
 
 export interface Sign extends Particulars {
   /**
-   * The kind of problem. `settings` only carries paths and addresses, and `leads`, `added` and
-   * `peer-down` are only evidence about other problems.
+   * The kind of problem. `settings` only carries paths and addresses, and `leads`, `leader-lost`,
+   * `added` and `peer-down` are only evidence about other problems and about elections.
    */
-  readonly kind: ProblemKind | "settings" | "leads" | "added" | "peer-down";
+  readonly kind: ProblemKind | "settings" | "leads" | "leader-lost" | "added" | "peer-down";
   /**
    * The id, name or address of the member that the line is about. It is absent if the line is about
    * its writer, and empty if it is about an unnamed member.

@@ -37,6 +37,8 @@ const ASSUMPTIONS = {
   order: (files: string) => `A date such as 1/2 in ${files} was read as January 2.`,
   boot: (files: string) =>
     `The times in ${files} count from the machine's start, and are shown as if that was in 1970.`,
+  date: (files: string) =>
+    `The times in ${files} have no date. They were read as of one day, or the next after midnight.`,
   time: (files: string) =>
     `Some lines about Raft in ${files} have no time, and were given that of a line nearby.`,
   undated: (files: string) => `The times of the last lines in ${files} could not be read.`,
@@ -46,12 +48,12 @@ const ASSUMPTIONS = {
     `The lines in ${files} differ in "${displayText(key, 80)}". If that names their writers, ` +
     "pass each member's lines as a separate file.",
   wrapped: (files: string, width: string) =>
-    `The lines in ${files} look wrapped after ${width} characters, and were joined.`,
+    `Many lines in ${files} end at ${width} characters, as if wrapped, and were joined with the next.`,
   unjoined: (files: string) =>
     `The longest line in ${files} may go on in the next one. If so, join them.`,
   sorted: (files: string) =>
-    `The lines in ${files} look sorted as text: those with the same time may be out of order, ` +
-    "and those without a time were skipped.",
+    `The lines in ${files} are in alphabetical order, even where their times are equal or missing. ` +
+    "If they went through sort, those with the same time may be out of order. Those without a time were not read.",
   alphabetical: (files: string) =>
     `The lines in ${files} are in alphabetical order. If they went through sort, those with the ` +
     "same time or without one may be out of order.",
@@ -63,7 +65,7 @@ const ASSUMPTIONS = {
     `The time goes back in ${files}. If its lines are newest first, those with the same time may ` +
     "be out of order.",
   picked: (files: string) =>
-    `The lines in ${files} look picked by grep. Those left out may show a problem, or its end.`,
+    `Lines in ${files} begin with a file's name, as grep prints them. Any that were left out may show a problem, or its end.`,
   page: (files: string) =>
     `The store had more lines than ${files}. See that you have all pages of the export.`,
   unclosed: (files: string) =>

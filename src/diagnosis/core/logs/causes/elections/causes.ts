@@ -7,7 +7,6 @@ import { isSilent } from "../../history/links.ts";
 import { heardIn } from "../../history/lives.ts";
 import type { LinePlace } from "../../read/log-reader.ts";
 import {
-  AT_ONCE_MS,
   CLOCK_ERROR_MS,
   LATE_HEARTBEAT_MS,
   NOTICE_MS,
@@ -35,6 +34,8 @@ export interface ElectionCause {
   readonly evidence: readonly (LinePlace & { readonly at?: number })[];
   /** The observation that supports `what`. It is shown after it, in brackets. */
   readonly detail?: string | undefined;
+  /** One member's timeout, which nobody confirms, only restates why it stood. It is not told. */
+  readonly isOnlyTimeout?: boolean;
 }
 
 /** An election at `at`, and the previous leader. Events before `from` are ignored. */
@@ -292,67 +293,19 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): ElectionCa
   );
   const basis = size > 1 && 2 * size >= history.ends.size ? "stated" : "inferred";
   const culprit = isConfirmed || second !== undefined ? leader : undefined;
+  const isOnlyTimeout = !culprit && evidence.every(({ fact }) => fact.loss === "silent");
   const who = `${second === undefined ? informant : "The others"}${basis === "stated" ? "" : " probably"}`;
   const what = `${who} lost contact with ${leader.name}`;
 
-  return { cause: "unreachable", culprit, what, basis, evidence };
+  return { cause: "unreachable", culprit, what, basis, evidence, isOnlyTimeout };
 }
 
-/**
- * Finds an event just before the election that may explain it, but proves nothing: slow applying of
- * entries, a new member or a clock jump.
- */
-export function circumstance(loss: LossContext): ElectionCause | undefined {
-  const { leader, at, candidates, index } = loss;
-  const { events, clockJumps } = loss.history;
-  const from = Math.max(loss.from, at - NOTICE_MS / 2);
+/** Detects that the leader was slow to apply entries just then. That may explain its loss. */
+export function slowApply({ leader, from, at, index }: LossContext): ElectionCause | undefined {
   const slow = index
-    .events(leader, "slow-apply", from, at + REPEAT_MS)
+    .events(leader, "slow-apply", Math.max(from, at - NOTICE_MS / 2), at + REPEAT_MS)
     .filter((line) => line.at - (line.fact.forMs ?? 0) <= at);
-  if (slow[0]) return causeBy(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
-
-  const { member, evidence = [] } =
-    between(events, from, at).find(({ type }) => type === "added") ?? {};
-  if (member) return causeBy(member, "added", "hinted", "was added to the cluster", evidence);
-
-  const jump = clockJumps.find(
-    (each) => [leader, ...candidates].includes(each.member) && each.at >= from && each.at <= at,
-  );
-  if (jump === undefined) return undefined;
-
-  const culprit = jump.member;
-  const what = `The clock on ${jump.member.name} jumped`;
-  return { cause: "clock-jump", culprit, what, basis: "hinted", evidence: [jump.place] };
-}
-
-/** Detects that only heartbeats were lost: the leader was running, and got the vote request. */
-export function heartbeatsLost(loss: LossContext): ElectionCause | undefined {
-  const { leader, from, at, index } = loss;
-  // A removed member gets no heartbeats anyway, so its candidacy says nothing about them.
-  const candidates = loss.candidates.filter((one) => removed(one, "was", 0, loss) === undefined);
-
-  // If a candidate's log lacks its candidacy, it may also lack a transfer, which looks the same.
-  const lacksCandidacy = (candidate: LogMember): boolean =>
-    candidate.files.length > 0 &&
-    index
-      .own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS)
-      .every(({ fact }) => fact.role !== "candidate" && fact.role !== "pre-candidate");
-  if (candidates.every(lacksCandidacy)) return undefined;
-
-  // A leader that had already taken another role had no heartbeats to send.
-  const isOtherRole = ({ fact }: TimedFact): boolean =>
-    fact.type === "role" && fact.role !== "leader";
-  if (index.find(leader, justAfter(from), at - CLOCK_ERROR_MS, isOtherRole)) return undefined;
-
-  const evidence = index
-    .own(leader, at, at + CLOCK_ERROR_MS)
-    .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type))
-    .filter(({ fact }) => candidates.some(({ names }) => names.includes(fact.other ?? "")));
-  if (evidence.length === 0 || hadGivenUp(leader, at - AT_ONCE_MS, index)) return undefined;
-
-  const what = `Heartbeats from ${leader.name} probably did not arrive`;
-  const detail = "it was running and received the vote request";
-  return { cause: "unreachable", culprit: leader, what, basis: "inferred", detail, evidence };
+  return causeBy(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
 }
 
 /**

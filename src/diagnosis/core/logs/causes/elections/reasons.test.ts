@@ -57,7 +57,8 @@ test("a loser that tells the old leader of the new term has not caused the elect
     win(61.2, "abc", "b", 3).slice(1),
   ]);
 
-  expect(election).toMatchObject({ term: 3, cause: "unreachable", culprit: "a" });
+  expect(election?.term).toBe(3);
+  expect(election?.culprit).toBeUndefined();
 });
 
 test("only a member that was cut off is said to have rejoined", () => {
@@ -109,7 +110,7 @@ test.each([
     say(
       60.1,
       "c",
-      "[ERR] raft: Failed to make RequestVote RPC to {Voter a:8300 a:8300}: dial tcp a:8300: i/o timeout",
+      "[ERR] raft: Failed to make RequestVote RPC to {Voter a:8300 a:8300}: dial tcp: lookup a: no such host",
     ),
     say(
       60.1,

@@ -1,6 +1,8 @@
 /** Explains why each election began, as far as the logs show, and cites the lines. */
-import { during } from "../../../../../core/base/index.ts";
+import { displayText, during, listOf } from "../../../../../core/base/index.ts";
 import { sharedText } from "../../read/records/shared-names.ts";
+import { saidOf } from "../../read/records/wording.ts";
+import { shortened } from "../../read/signs/sign-log.ts";
 import { timeOfDay } from "../../read/log-time.ts";
 import { lacksLines } from "../../read/unread-lines.ts";
 import {
@@ -18,6 +20,7 @@ import type { ProblemFinding } from "../../../../../core/problems/index.ts";
 import { diagnosisFrom } from "../log-problems.ts";
 import type { ElectionCause, LossContext } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";
+import { placeOf } from "../../history/events.ts";
 import { between, firstFrom, justAfter } from "../../history/fact-index.ts";
 import {
   type CauseKind,
@@ -28,12 +31,14 @@ import {
 } from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
 import { findLeadersBefore, findNewerTerm } from "../../history/lost-leaders.ts";
-import { hasWonAlone } from "../../history/majority.ts";
+import { hasWonAlone, majorityAmong, votersAt } from "../../history/majority.ts";
 import * as causes from "./causes.ts";
 
 const EVIDENCE_LIMIT = 5;
 /** The most facts before an election that are searched. */
 const NEAR_LIMIT = 200;
+const QUOTED_LINES = 2;
+const QUOTE_LIMIT = 160;
 
 /** The causes whose line is the event itself. Others show only in a silence, or afterwards. */
 const LOGGED_AT_ONCE: ReadonlySet<CauseKind> = new Set([
@@ -99,14 +104,16 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
 
     // Without a direct cause, look for a problem of the replaced leader or, if nobody won, of the
     // candidates.
-    const reason = cause
-      ? describeCause(cause, election, sources)
-      : previous
-        ? (explainByProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
-        : explainFirst(turn, sources);
+    const reason =
+      cause && !cause.isOnlyTimeout
+        ? describeCause(cause, election, sources)
+        : previous
+          ? (explainByProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
+          : explainFirst(turn, sources);
 
     const crash = cause?.cause === "stopped" && explainByProblem(crashes, [cause.culprit], at);
-    const found = crash ? { ...reason, ...crash, confidence: reason.confidence } : reason;
+    const known = crash ? { ...reason, ...crash, confidence: reason.confidence } : reason;
+    const found = known === UNKNOWN ? quoteLinesBefore(turn, sources) : known;
 
     // A leader's shutdown that is logged just before the news leaves no room for another cause.
     const followsShutdown = found.cause === "shutdown" && at - (found.loggedAt ?? 0) <= SETTLE_MS;
@@ -258,8 +265,7 @@ function findCauseOfLoss(
   const isConfirmed = isLossConfirmed(election, leader, sources);
   const cause =
     causes.unreachable(loss, isConfirmed) ??
-    causes.circumstance(loss) ??
-    causes.heartbeatsLost(loss) ??
+    causes.slowApply(loss) ??
     detectDisconnect(loss, sources) ??
     detectNewerTerm(before, sources);
   if (cause !== undefined || !isConfirmed) return cause;
@@ -445,7 +451,12 @@ function detectClusterStart(
   if (owners.size === 1 && !history.areAllMembersKnown && !hasWonAlone(history)) return undefined;
 
   const evidence = recent.flatMap((start) => start.evidence.slice(-1));
-  const what = before ? "A majority of the members restarted" : "The cluster started";
+  const voters = votersAt(history, at);
+  const isMajority = voters.isWhole && majorityAmong(voters, { working: owners.size }) === "yes";
+  const who = isMajority
+    ? "A majority of the members"
+    : listOf([...owners].map(({ name }) => name));
+  const what = before ? `${who} restarted` : "The cluster started";
   return { cause: "cluster-started", what, basis: "stated", evidence };
 }
 
@@ -470,24 +481,37 @@ function describeCause(found: ElectionCause, { at }: PlainElection, sources: Sou
   };
 }
 
-/**
- * The reason for the first election in the logs, if no cause was found. It names the leader that
- * the candidate lost, because no other line may do so.
- */
-function explainFirst({ election, before }: Turn, { history, index }: Sources): Reason {
+/** The reason for the first election in the logs, if no cause was found. */
+function explainFirst({ election, before }: Turn, { history }: Sources): Reason {
   const { at } = election;
-  const [candidate] = election.candidates;
-  if (!before) {
-    if ((history.facts[0]?.at ?? at) >= at - NOTICED_MS) return FIRST;
-    // The node that the others join need not be the first to start.
-    const followsLoneWin = history.leaders.some(({ isAlone, from }) => isAlone && from < at);
-    return followsLoneWin && election.term === 1 ? FOUNDED : UNKNOWN;
-  }
+  if (before) return UNKNOWN;
+  if ((history.facts[0]?.at ?? at) >= at - NOTICED_MS) return FIRST;
 
-  const near = candidate && index.own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
-  const loss = near?.find(({ fact }) => before.leader.names.includes(fact.lost ?? ""));
-  if (loss === undefined || loss.owner === before.leader) return UNKNOWN;
+  // The node that the others join need not be the first to start.
+  const followsLoneWin = history.leaders.some(({ isAlone, from }) => isAlone && from < at);
+  return followsLoneWin && election.term === 1 ? FOUNDED : UNKNOWN;
+}
 
-  const reason = `${loss.owner.name} heard no more from ${before.leader.name}. ${UNKNOWN.reason}`;
-  return { ...UNKNOWN, reason, evidence: [loss] };
+/** In place of a cause, quotes the last lines about trouble that the first candidate logged. */
+function quoteLinesBefore({ election, before }: Turn, { history }: Sources): Reason {
+  const {
+    at,
+    candidates: [candidate],
+  } = election;
+  const until = firstFrom(history.signs, justAfter(at));
+  const from = firstFrom(history.signs, Math.max(before?.from ?? -Infinity, at - NOTICED_MS));
+  const lines = history.signs
+    .slice(Math.max(from, until - NEAR_LIMIT), until)
+    .filter(
+      ({ by, sign }) =>
+        by === candidate?.name && sign.kind !== "no-majority" && sign.kind !== "leads",
+    )
+    .slice(-QUOTED_LINES);
+  if (lines.length === 0) return UNKNOWN;
+
+  const quotes = lines.map(
+    (line) => `"${displayText(shortened(saidOf(line), QUOTE_LIMIT), 2 * QUOTE_LIMIT)}"`,
+  );
+  const reason = `${UNKNOWN.reason} ${candidate?.name} logged this just before: ${quotes.join(", then ")}.`;
+  return { ...UNKNOWN, reason: sharedText(reason), evidence: lines.map(placeOf) };
 }

@@ -78,8 +78,8 @@ function spanOf(
   const { member, by, at, sign } = lines[0];
   const last = lines.at(-1) ?? lines[0];
 
-  // A slow write is logged when it ends, so subtract its duration.
-  const earliest = (kind === "slow-disk" ? lines : []).reduce(
+  // Rule 3: a stall is logged when it ends, so subtract its duration.
+  const earliest = (kind === "slow-disk" || kind === "overloaded" ? lines : []).reduce(
     (first, line) => Math.min(first, line.at - (line.sign.forMs ?? 0)),
     at,
   );

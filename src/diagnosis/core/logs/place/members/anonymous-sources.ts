@@ -2,7 +2,9 @@
 import { groupSegments } from "../../read/records/segments.ts";
 import { type LoggedFact, areOfOneLine } from "../../read/log-fact.ts";
 import { breaksItsCourse, changesPeers, hasThreeLogs, runsOf } from "./one-course.ts";
-import { mapSome } from "../../../../../core/base/index.ts";
+import { isUndated } from "../../read/log-time.ts";
+import { fileName } from "../../read/unread-lines.ts";
+import { countOf, mapSome, plural } from "../../../../../core/base/index.ts";
 import {
   CLOCK_ERROR_MS,
   JUMP_MS,
@@ -15,11 +17,25 @@ import { systemNamed } from "../../read/systems/index.ts";
 /** How many earlier processes each process is checked against for an overlap. */
 const MEMBERS_LIMIT = 20;
 
-export function mixedLinesNote(file: string): string {
+/** Each check for several writers, with what it has seen if it finds them. */
+const CHECKS: readonly (readonly [(facts: readonly LoggedFact[]) => boolean, string])[] = [
+  [hasTwoProcesses, "two process ids log at the same time"],
+  [hasTwoNames, "the writer has two names"],
+  [followsItself, "the writer is also named as another server's leader"],
+  [hasTwoViews, "one election is logged from two sides"],
+  [hasEchoes, "regular lines come in pairs"],
+  [breaksItsCourse, "roles or terms follow each other as they can't in one process"],
+  [changesPeers, "the time goes back, and the peers change"],
+  [hasThreeLogs, "three runs of lines cover the same time"],
+];
+
+/** Says what was seen in a file, and how many lines were left out. `facts` are from those lines. */
+export function mixedLinesNote(file: string, facts: readonly LoggedFact[], lines: number): string {
+  const seen = CHECKS.find(([check]) => check(facts))?.[1] ?? "lines name different writers";
   return (
-    `${file === "-" ? "stdin" : file} mixes lines of several members. Those that don't say who ` +
-    "wrote them were skipped. Pass each member's log as a separate file, or use --follow. " +
-    "From a log store, export the host or the stream too."
+    `In ${fileName(file)}, ${seen}, so ${countOf(lines, "line")} without a writer's name ` +
+    `${plural(lines, "was", "were")} not read. If it mixes lines of several members, pass each ` +
+    "member's log as a separate file, or use --follow. From a log store, export the host or the stream too."
   );
 }
 
@@ -28,21 +44,10 @@ export function mixedLinesNote(file: string): string {
  * or a clock that jumped back.
  */
 export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<string> {
-  const checks = [
-    hasTwoProcesses,
-    hasTwoNames,
-    followsItself,
-    hasTwoViews,
-    hasEchoes,
-    breaksItsCourse,
-    changesPeers,
-    hasThreeLogs,
-  ];
-
   const sources = [...groupSegments(facts, ({ source }) => source)];
   return new Set(
     sources.flatMap(([source, own]) =>
-      !namesWriters(own) && checks.some((check) => check(own)) ? source : [],
+      !namesWriters(own) && CHECKS.some(([check]) => check(own)) ? source : [],
     ),
   );
 }
@@ -124,7 +129,8 @@ function followsItself(facts: readonly LoggedFact[]): boolean {
 function hasTwoViews(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<string, number>();
   const views = mapSome(facts, (logged) => {
-    const view = viewOf(logged);
+    // Lines without times can't show that two views are of one moment.
+    const view = isUndated(logged.time.at) && !logged.time.lacks ? undefined : viewOf(logged);
     return view && { view, group: logged.group, at: logged.time.at };
   });
 

@@ -54,7 +54,9 @@ function misleadingIn(link: Link): readonly LoggedFact[] {
     while (isConnectionJustBefore(logged, link[first - 1])) first -= 1;
     if (first === place) return [];
 
-    return link[first - 1]?.fact.type === "peer-down" ? link.slice(first, place) : logged;
+    const connections = link.slice(first, place);
+    if (link[first - 1]?.fact.type === "peer-down") return connections;
+    return [...connections.filter(({ fact }) => fact.isClustered), logged];
   });
 }
 

@@ -203,7 +203,7 @@ function ownedSignOf({ fact, member: writer, group }: OwnedFact, said: string): 
   const sign = signOf(fact, said);
   if (sign === undefined) return undefined;
   // Other signs get no group, because connections and processes are shared by all groups.
-  const isOfGroup = sign.kind === "no-majority" || sign.kind === "leads";
+  const isOfGroup = ["no-majority", "leads", "leader-lost"].includes(sign.kind);
   return Object.assign(sign, { writer, group: isOfGroup ? group : undefined });
 }
 
@@ -216,6 +216,8 @@ function signOf(fact: LogFact, said: string): Sign | undefined {
   if (fact.type === "role" && fact.role !== "follower") {
     return { kind: "no-majority", detail: "votes" };
   }
+
+  if (fact.type === "follows" && fact.leader === undefined) return { kind: "leader-lost" };
 
   if (fact.type !== "trouble") return undefined;
   const { trouble, other: peer, forMs } = fact;

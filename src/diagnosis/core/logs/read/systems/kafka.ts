@@ -6,6 +6,7 @@ import {
   LOST_MAJORITY,
   SHUTDOWN,
   STARTED,
+  gotVote,
   line,
   lostLink,
   node,
@@ -75,6 +76,14 @@ function voters(text: string, id: RegExp, self: string): readonly LogFact[] {
   return [{ type: "members", names: [...names, self], learners: [self], isObserver: true }];
 }
 
+/** The members other than the writer whose ids `id` captures. */
+function peersIn(text: string, id: RegExp, self: string): readonly string[] {
+  return Array.from(text.matchAll(id), ([, each]) => node(each)).filter((name) => name !== self);
+}
+
+/** Captures the id of a voter that has answered the leader of this epoch. */
+const ACKNOWLEDGED =
+  /ReplicaState\((?:nodeId=|replicaKey=ReplicaKey\(id=)(\d+)(?:(?!ReplicaState).)*hasAcknowledgedLeader=true/g;
 /** Captures the leader's id from `leader=2`, `leaderId=2` or `leader=host:9093 (id: 2 …)`. */
 const LEADER = /leader(?:Id)?=(?:\S+ \(id: )?(\d+)/;
 const VOTED = /voted(?:Id=|Key=(?:Optional\[)?ReplicaKey\(id=)(\d+)/;
@@ -110,15 +119,25 @@ function transition([state = "", values = "", from, fromTerm]: readonly string[]
 const LINES: readonly LinePattern[] = [
   raftLine(
     String.raw`Completed transition to ([A-Z][a-z]+)(?:State)?\((.*?)\) ` +
-      String.raw`(?:from ?(null|[A-Z][a-z]+)?(?:.*?epoch=(\d+))?|\()`,
+      String.raw`(?:from ?(null|[A-Z][a-z]+)?(?:.*?epoch=(\d+))?(.*)|\()`,
     (words, self) => {
       const list = /(?:voters=\[|voteStates=\{)([^\]}]*)/.exec(words[1] ?? "")?.[1] ?? "";
-      return [...transition(words), ...voters(list, /(?:^| )(\d+)/g, self)];
+      // A win comes at once after the last vote that it needs, and lists those who gave theirs.
+      const granted = words[0] === "Leader" ? peersIn(words[4] ?? "", /(\d+)=GRANTED/g, self) : [];
+      const contacts = granted.map((other): LogFact => ({ type: "reconnected", other }));
+      return [...transition(words), ...voters(list, /(?:^| )(\d+)/g, self), ...contacts];
     },
   ),
   raftLine(
     String.raw`High watermark set to .* for the first time for epoch (\d+)(?! based|\d)`,
     (w) => [{ type: "replicates", term: Number(w[0]) }],
+  ),
+  raftLine("High watermark set to .* and voters (.*)", ([list = ""], self) =>
+    peersIn(list, ACKNOWLEDGED, self).map((other) => ({ type: "reconnected", other })),
+  ),
+  raftLine(
+    String.raw`Insufficient remaining votes .*\(rejected by \[([\d, ]*)`,
+    ([list = ""], self) => peersIn(list, /(\d+)/g, self).map((other) => gotVote(other, false)),
   ),
   raftLine("Vote request .*preVote=true", () => []),
   raftLine(
@@ -156,6 +175,7 @@ const LINES: readonly LinePattern[] = [
     ([term]) => [{ type: "noticed", leads: true, term: Number(term) }],
     CONTROLLER,
   ),
+  raftLine("Creating new QuorumController", () => ({ type: "started", isLate: true }), CONTROLLER),
   raftLine(FAILED_EVENT, failedEvent, CONTROLLER),
   // Later versions give an unexpected exception to a fault handler, whose line names no writer.
   line(`Encountered [\\w ]+ fault: ${FAILED_EVENT}`, ([, ...words]) => failedEvent(words)),
@@ -191,6 +211,7 @@ export const KAFKA: LogSystem = {
   words: [
     "RaftManager",
     "controller at epoch",
+    "Creating new Quorum",
     "Renouncing",
     "the new epoch",
     "Reverting to last",

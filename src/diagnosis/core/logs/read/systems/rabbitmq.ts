@@ -65,6 +65,13 @@ const LINES: readonly LinePattern[] = [
     other,
     ...(isRabbit && { isClustered: true }),
   })),
+  // After a partition nobody announces the peer. But Mnesia finds that it has been running all along.
+  line(`inconsistent_database, *running_partitioned_network, *${NODE}`, ([, other = ""]) => ({
+    type: "reconnected",
+    other,
+    isClustered: true,
+    isRunning: true,
+  })),
   nodeLine(`rabbit on node ${NODE} down$`, ([other = ""]) => ({ type: "peer-down", other })),
   // From 4.0 on, this follows a successful removal. Until 4.1 it speaks of classic queues.
   nodeLine(`Will remove all (?:classic )?queues from node ${NODE}`, ([other = ""]) => ({
@@ -138,6 +145,7 @@ export const RABBITMQ: LogSystem = {
     "Waiting for Mnesia",
     "khepri_db`:",
     "rabbit on node",
+    "running_partitioned",
     "(replica) on",
     "node           :",
     " down: ",

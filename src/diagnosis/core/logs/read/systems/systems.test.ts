@@ -260,7 +260,7 @@ test("RabbitMQ: a follower that names its old leader in a new term doesn't make 
 
 test.each([
   [2, "b was shut down."],
-  [5, "A majority of the members restarted."],
+  [5, "a and b restarted."],
 ])("hashicorp/raft: a is back after %d s, and the leader stops after 3", (back, reason) => {
   const line = (second: number, words: string): string =>
     `2026-01-05T10:00:${10 + second}.000Z [INFO]  agent.server.raft: ${words}`;

@@ -1,5 +1,6 @@
 /** Recognises a timestamp by its shape. */
 import type { LogTime } from "../log-time.ts";
+import { DAY_MS } from "../times.ts";
 import { CUT_MONTHS, monthOf } from "./months.ts";
 
 interface Timestamp {
@@ -75,6 +76,31 @@ export function timestampAt(text: string, year: number): Timestamp | undefined {
     time: logTimeOf(Number(seconds) * 1_000, decimals ?? parts, true),
     length: whole.length,
   };
+}
+
+const TIME_OF_DAY = new RegExp(String.raw`^\W{0,3}(?:\[?[A-Z]{1,7}\]? +)?${CLOCK}`);
+
+/**
+ * Reads lines that begin with a time of day but no date. They are put on the second day of 1970, as
+ * the first is for lines without a time. Undefined unless the first line of each file has one.
+ */
+export function timesOfDay(
+  lines: readonly { readonly file: string; readonly text: string }[],
+): readonly LogTime[] | undefined {
+  const times: LogTime[] = [];
+  for (const [index, { file, text }] of lines.entries()) {
+    const before = lines[index - 1]?.file === file ? times.at(-1) : undefined;
+    const found = TIME_OF_DAY.exec(text);
+    if (found?.groups) Object.assign(found.groups, { year: "1970", month: "01", day: "02" });
+    const time = (found && timestampOf(found, text, 0)?.time) ?? before;
+    if (time === undefined) return undefined;
+
+    // A step back of over half a day is midnight.
+    const days = Math.max(0, Math.round(((before ?? time).at - time.at) / DAY_MS));
+    times.push({ ...time, at: time.at + days * DAY_MS });
+  }
+
+  return times;
 }
 
 let lastDay = { digits: 0, at: 0 };
