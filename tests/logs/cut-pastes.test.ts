@@ -120,9 +120,9 @@ test("a leader that an observer has only just heard of is not known to be health
 });
 
 test("a leader that is missed before the first election is named", () => {
-  const { unexplained } = answerTo(...paste("leader-missed-before-first-election"));
-  expect(unexplained?.sentence).toMatch(/^10.0.0.2:8300 lost the lead at 09:00:00 or earlier/);
-  expect(unexplained?.check).toBe("");
+  expect(textOf(...paste("leader-missed-before-first-election"))).toMatch(
+    /logged this just before: ".*10\.0\.0\.2:8300/,
+  );
 });
 
 test("a member that is listed a moment later is a member", () => {

@@ -55,9 +55,12 @@ describe("attempts to connect that time out", () => {
     ]);
   });
 
-  it("are one cut if the limit of the timeout was raised", () => {
+  it("last if the limit of the timeout was raised", () => {
     const longer = [timeout(160, 64), timeout(288, 127), other(400)];
-    expect(cutsIn([...LEADS, ...TIMEOUTS, ...longer])).toEqual([[12, true]]);
+    expect(cutsIn([...LEADS, ...TIMEOUTS, ...longer])).toEqual([
+      [160, true],
+      [12, false],
+    ]);
   });
 
   it("are one cut for a member that is unattached between its pre-votes", () => {

@@ -235,14 +235,14 @@ describe("a clock that no vote aligns", () => {
   });
 });
 
-describe("what happened just before an election is its cause only if it bears on the leader", () => {
+describe("what happened just before an election explains it only if a line links the two", () => {
   const early = changeLines(ETCD, (line) => (timeIn(line) < "2026-01-05T10:00:10" ? line : []));
   const causeAfter = (line: string) =>
     historyOfLines(withLine(early, "etcd-a.log", line)).elections[1];
 
-  it("slow applying does", () => {
+  it("slow applying doesn't", () => {
     const slow = etcdLine("09.000", "apply request took too long", { took: "2.6s" });
-    expect(causeAfter(slow)).toMatchObject({ cause: "slow-apply", confidence: "probable" });
+    expect(causeAfter(slow)?.cause).toBeUndefined();
   });
 
   it("a new member doesn't", () => {
@@ -275,7 +275,7 @@ it("lists lines that a new version words otherwise", () => {
   ]);
 });
 
-it("the leader's log alone tells of a member that came back with a higher term", () => {
+it("the leader's log alone tells of the newer term that deposed it", () => {
   const { elections } = historyOfLines({
     "etcd-a.log": [
       etcdLine("02.000", `${A} [vote: ${A}] ignored MsgVote from ${C} [index: 9] at term 8: lease`),
@@ -286,7 +286,7 @@ it("the leader's log alone tells of a member that came back with a higher term",
     ],
   });
 
-  expect(elections).toMatchObject([{ term: 11, cause: "returned", culprit: C }]);
+  expect(elections).toMatchObject([{ term: 11, cause: "newer-term" }]);
 });
 
 it.each([
@@ -295,7 +295,7 @@ it.each([
 ])("a RabbitMQ node is known by %s", (_, fileOf) => {
   const { members, elections } = historyOfLines(renamed(sampleLogs("rabbitmq"), fileOf));
   expect(members).toHaveLength(2);
-  expect(elections).toMatchObject([{ candidates: [{ name: "rabbit@b" }], confidence: "probable" }]);
+  expect(elections).toMatchObject([{ candidates: [{ name: "rabbit@b" }] }]);
 });
 
 it("a candidacy in vain is not the election that is won much later in the same term", () => {

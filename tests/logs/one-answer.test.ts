@@ -288,7 +288,7 @@ describe("a member that stands long after another began to is told at its own ti
       b: [became(0, B, "follower", 2), became(80, B, "candidate", 3)],
     });
     expect(triesIn(answer)).toEqual([
-      "09:01:00 a tried to get elected 5 times, in terms 3 to 7, until the logs end",
+      "09:01:00 a tried to get elected 5 times, in terms 3 to 7, until 09:01:24",
       "09:01:20 b tried to get elected once, in term 3",
     ]);
   });

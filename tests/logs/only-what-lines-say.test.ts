@@ -150,8 +150,8 @@ describe("hashicorp/raft", () => {
       enters(7, "Follower"),
     ];
     const announced = `${iso(9)} [INFO] consul: New leader elected: server-b`;
-    expect(told(...deposed, ...stands(20))).toContain("rejoined with a higher term");
-    expect(told(...deposed, announced, ...stands(20))).not.toContain("rejoined");
+    expect(told(...deposed, ...stands(20))).toContain("had a newer term");
+    expect(told(...deposed, announced, ...stands(20))).not.toContain("had a newer term");
   });
 
   test("a member without a member list speaks for itself, and keeps its problem", () => {

@@ -69,7 +69,7 @@ it.each<[string, LogLines]>([
 
 it("the newer term is the reason for the next election", () => {
   const text = terminalTextOf(readLines({ ...S1, ...S2, ...S3 }));
-  expect(text).toMatch(/s1 won in term 11\.\s+Reason.*s3 probably rejoined with a higher term/);
+  expect(text).toMatch(/s1 won in term 11\.\s+Reason.*because s3 had a newer term/);
 });
 
 it("an outage that follows is dated after the last refusal", () => {

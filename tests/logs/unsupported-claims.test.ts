@@ -36,7 +36,9 @@ describe("a member whose requests for votes are turned down", () => {
 
   test("does reach the others", () => {
     const { sentence } = problems.find(({ kind }) => kind === "no-majority") ?? {};
-    expect(sentence).toContain("it has asked for votes 3 times, but no line shows a winner");
+    expect(sentence).toContain(
+      "it has asked for votes at least 3 times, but no line shows a winner",
+    );
   });
 
   test("may list the witness under another name", () => {

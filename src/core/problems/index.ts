@@ -10,5 +10,4 @@ export { separatesMore } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
 export { type Basis, type When, changeBetween, changeBy } from "./when.ts";
 export { memberState, problemsByMember } from "./member-state.ts";
-export { complaintsText } from "./kinds/unreachable.ts";
-export type { Complaints } from "./finding.ts";
+export { complaintsText, sumOfComplaints } from "./kinds/unreachable.ts";

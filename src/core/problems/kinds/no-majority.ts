@@ -174,8 +174,8 @@ function reachText({ them, others = [], tense, probably }: Case): string {
 }
 
 /** If the logs begin in the middle of the outage, they show only some of the elections. */
-function beganBeforeLogs({ began, isLowerBound }: Case): boolean {
-  return isLowerBound ?? began?.earliest === -Infinity;
+function beganBeforeLogs({ began }: Case): boolean {
+  return began?.earliest === -Infinity;
 }
 
 /** A sentence that counts the failed elections if there were several, unless the symptom does. */

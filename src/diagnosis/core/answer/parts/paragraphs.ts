@@ -1,5 +1,5 @@
 /** The history in words. Failed elections in a row are one paragraph, and so is a time of churn. */
-import { countOf, during, groupBy, listOf } from "../../../../core/base/index.ts";
+import { countOf, groupBy, listOf } from "../../../../core/base/index.ts";
 import {
   type FailedRun,
   byFirstAttempt,
@@ -316,31 +316,12 @@ function summarizeAttempts(
     (highest ?? 0) - (lowest ?? 0) >= 2 * count;
   const often = `${mayLack ? "at least " : ""}${timesText(count)}`;
 
-  const until = run.lastAt === run.at ? "" : `, until ${describeEnd(run, count, highest, report)}`;
-  return `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
-}
-
-/** The words after “until”: the time of the last attempt, or “the logs end”. */
-function describeEnd(
-  { at, lastAt }: FailedRun<ReportElection>,
-  count: number,
-  highestTerm: number | undefined,
-  { clock, end, isOfLogs, leaders, problems }: Report,
-): string {
-  if (!isOfLogs) return clock.time(lastAt);
-
-  const nextLeadership = leadershipFrom(leaders, lastAt);
-  const isOver =
-    nextLeadership !== undefined ||
-    during(problems, lastAt).some(({ until = Infinity }) => lastAt < until && until <= end);
-
-  // After 10 attempts in 20 s, they count as ongoing if the logs end within another 4 s.
-  const longestPauseMs = Math.max(1_000, (2 * (lastAt - at)) / count);
-  if (!isOver && end - lastAt <= longestPauseMs) return "the logs end";
-
   // If the next leader's term is far higher, the lines of later tries may have been cut out.
-  const mayGoOn = (nextLeadership?.term ?? 0) > (highestTerm ?? Infinity) + SKIPPED_TERMS;
-  return `${clock.time(lastAt)}${mayGoOn ? " or later" : ""}`;
+  const nextTerm = leadershipFrom(report.leaders, run.lastAt)?.term ?? 0;
+  const later =
+    report.isOfLogs && nextTerm > (highest ?? Infinity) + SKIPPED_TERMS ? " or later" : "";
+  const until = run.lastAt === run.at ? "" : `, until ${report.clock.time(run.lastAt)}${later}`;
+  return `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
 }
 
 /** Says how the attempts ended. `news` is the sentence about a leader that was announced. */
@@ -390,10 +371,7 @@ function describeEvent(event: ReportEvent, { clock, logs }: Report): AnswerParag
   }
 
   if (type === "lost-contact") {
-    const end =
-      until > at
-        ? `, until ${clock.time(until)}${event.endBound ? ` or ${event.endBound}` : ""}`
-        : "";
+    const end = until > at ? `, until ${clock.time(until)}${logs ? " or earlier" : ""}` : "";
     const whom = logs?.areAllMembersKnown === false ? "the others" : "a majority";
     return told(`probably had no contact with ${whom}${end}`);
   }

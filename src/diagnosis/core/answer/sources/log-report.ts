@@ -1,5 +1,5 @@
 /** Builds a report from the history of logs. */
-import { firstIndexWhere, entryOf, mapSome } from "../../../../core/base/index.ts";
+import { entryOf, mapSome } from "../../../../core/base/index.ts";
 import {
   type LogHistory,
   type LogStatus,
@@ -27,9 +27,6 @@ export function reportOfLogs(
 ): Report {
   const outline = outlineOf(history);
   const end = historyEnd(history);
-  const minorities = (history.areAllMembersKnown ? problems : [])
-    .filter(({ kind, effect }) => kind === "no-majority" && effect !== "risk")
-    .toSorted((a, b) => a.from - b.from);
   const status = statusAt(history, problems, Math.max(end, now));
   const leaderships = leadershipsBy(status, history, problems);
   const { system, begin = end, diedLater } = outline;
@@ -38,7 +35,6 @@ export function reportOfLogs(
   const spanOf = (leadership: LogLeadership): string =>
     `${clock.exact(leadership.from)}${leadership.isHearsay ? " or earlier" : ""} ` +
     endText(leadership, clock.exact) +
-    minorityText(leadership, minorities, clock) +
     (leadership.leader === diedLater && leadership.until === end ? " or later" : "");
 
   return {
@@ -120,13 +116,12 @@ function electionsOf(history: LogHistory): readonly ReportElection[] {
 }
 
 function eventOf(event: MemberEvent, history: LogHistory): ReportEvent {
-  const { type, member, at, until = at, shutDownAt, endBound } = event;
+  const { type, member, at, until = at, shutDownAt } = event;
   const told = {
     type,
     name: member.name,
     at,
     until,
-    endBound,
     evidence: placesOf(event.evidence, history),
   };
   return shutDownAt === undefined ? told : { ...told, at: shutDownAt, wasShutDown: true };
@@ -143,19 +138,6 @@ function lossesIn(history: LogHistory): readonly ReportEvent[] {
     const sentence = `${brief}.`;
     return { type: "stepped-down", at, name, sentence, evidence: placesOf(evidence, history) };
   });
-}
-
-function minorityText(
-  { from, until = Infinity }: LogLeadership,
-  minorities: Report["problems"],
-  { exact }: AnswerClock,
-): string {
-  const isLater = (index: number): boolean => (minorities[index]?.from ?? 0) > from;
-  const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
-  if (lost === undefined || lost.from >= until) return "";
-  const { from: begin, until: end = Infinity } = lost;
-  const since = `${exact(begin)}${lost.beganUnseen ? " or earlier" : ""}`;
-  return `; no majority from ${since}${end < until ? ` to ${exact(end)}` : ""}`;
 }
 
 function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string {

@@ -1,6 +1,5 @@
 /** Picks the lines to show for a problem. */
 import { groupBy } from "../../../../core/base/index.ts";
-import type { Complaints } from "../../../../core/problems/index.ts";
 import {
   type Evidence,
   type Explanation,
@@ -15,22 +14,6 @@ import { saidOf, textOf, withoutNumbers, type Wording } from "../read/records/wo
 import type { Lookup } from "../history/lookup.ts";
 
 const QUOTE_LIMIT = 300;
-
-/** Rule 2: the number and the times of all these complaints. Undefined if there are none. */
-export function sumOfComplaints(all: readonly Complaints[]): Complaints | undefined {
-  return all.reduce<Complaints | undefined>(
-    (sum, each) =>
-      sum === undefined
-        ? each
-        : {
-            count: sum.count + each.count,
-            from: Math.min(sum.from, each.from),
-            until: Math.max(sum.until, each.until),
-            fault: sum.fault === each.fault ? sum.fault : undefined,
-          },
-    undefined,
-  );
-}
 
 /**
  * Picks up to two lines to quote, one for each of the most informative kinds of line. `isSource`

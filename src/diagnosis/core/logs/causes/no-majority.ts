@@ -403,6 +403,8 @@ function buildFinding(
   const { writers, voters, isBlocked, view } = facts;
   const { count, detail } = describeAttempts(facts, lookup);
   const witness = findWitness(facts, lookup);
+  // Rule 3: a shutdown may be the beginning itself, but a complaint comes only after a timeout.
+  const isEvent = during(causes, from).some((it) => (it.began?.earliest ?? it.from) === from);
   const isProven = isCounted && voters.isWhole && !lacksLines(lookup.history, from, until);
 
   return {
@@ -411,13 +413,9 @@ function buildFinding(
     others: listAffected(facts, lookup),
     from,
     until: unlessOngoing(until),
-    began: changeBy(
-      from,
-      witness ? view?.isSeen && view.from === from : isBeginningSeen(outage, causes),
-    ),
+    began: changeBy(from, witness ? view?.isSeen && view.from === from : isEvent),
     ended: dateEnd(outage, writers, causes, lookup),
     count,
-    isLowerBound: !isCoveredFromStart(from, writers, lookup),
     witness,
     confidence: isProven ? "proven" : "probable",
     isMajorityGone: isProven && leavesTooFew(listDown(facts, lookup), from, lookup),
@@ -580,15 +578,6 @@ function dateEnd(
   return isLastWord ? changeBetween(until, Infinity) : changeBy(until);
 }
 
-/** Whether the writers' logs reach back to before the outage, and so have all its elections. */
-function isCoveredFromStart(from: number, writers: readonly string[], lookup: Lookup): boolean {
-  const before = lookup.leadershipsBefore(from).at(-1);
-  if (before !== undefined) return before.end?.isInGap !== true;
-  return (
-    lookup.last("start", from) > -Infinity && !writers.some((name) => lookup.beginsAmid(name, from))
-  );
-}
-
 /**
  * Rule 6: who said what, if that is all that is known. To speak of the majority takes a member list,
  * and evidence about enough of its voters.
@@ -603,14 +592,4 @@ function findWitness(facts: OutageFacts, lookup: Lookup): ProblemFinding["witnes
   const candidates = [...new Set(writersAttempts.map(({ candidate }) => candidate))];
   const symptom = nameSymptom(signs, candidates.length, hasSteppedDown);
   return { names: (candidates.length > 0 ? candidates : writers).toSorted(), symptom };
-}
-
-/**
- * Rule 3: whether the line that dates an outage is its beginning, such as the shutdown that left too
- * few voters. A member's complaint comes only after a timeout.
- */
-function isBeginningSeen({ from }: Outage, causes: readonly ProblemFinding[]): boolean {
-  return during(causes, from).some(
-    (cause) => cause.from === from && (cause.began?.earliest ?? from) === from,
-  );
 }

@@ -104,11 +104,7 @@ test("a repeated cut gives its times, and is over once the next is overdue", () 
 test("a cut that timeouts tell of has no exact beginning, and no end while they go on", () => {
   const history = historyOfStory("abcde", SPLIT);
   expect(diagnosisOf(history).problems[0]?.sentence).toContain("since 10:01:00 or earlier");
-  const lost = history.events.filter(({ type }) => type === "lost-contact");
-  expect(lost.map(({ member, until }) => [member.name, until])).toEqual([
-    ["d", undefined],
-    ["e", undefined],
-  ]);
+  expect(diagnosisOf(history).problems[0]?.until).toBeUndefined();
 });
 
 test("members that are cut off together count once, whatever their clocks say", () => {

@@ -1,11 +1,11 @@
 /** Merges findings that are caused by the same fault. */
 import { compareNames, during, groupBy } from "../../../../core/base/index.ts";
-import { type ProblemFinding, changeBy } from "../../../../core/problems/index.ts";
+import { type ProblemFinding, changeBy, sumOfComplaints } from "../../../../core/problems/index.ts";
 import { NOTICED_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { countIn, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
-import { evidenceOf, sumOfComplaints } from "./evidence.ts";
+import { evidenceOf } from "./evidence.ts";
 import { between } from "../history/fact-index.ts";
 
 /** This many short losses of contact are reported as one recurring problem. */

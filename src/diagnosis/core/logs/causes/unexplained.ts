@@ -171,25 +171,14 @@ export function unexplainedLoss(history: LogHistory, problems: readonly Problem[
     );
     const before = leaders[place];
     const until = leaders[place + 1]?.from ?? at;
-    const lost = before?.leader ?? missedBefore(history, at);
-    if (lost === undefined || (before === undefined && lost === winner)) continue;
+    if (before === undefined) continue;
 
-    const lostAt = Math.min(at, (before && latestEnd(before)) ?? before?.until ?? at);
-    const isSeen = before?.until === lostAt && !before.isEndNoticed && !mayHaveLedOn(before);
+    const lostAt = Math.min(at, latestEnd(before) ?? before.until ?? at);
+    const isSeen = before.until === lostAt && !before.isEndNoticed && !mayHaveLedOn(before);
     if (!hasCauseNear(problems, lostAt, until)) {
-      return { lostLeader: lost.name, at: lostAt, until, isSeen };
+      return { lostLeader: before.leader.name, at: lostAt, until, isSeen };
     }
   }
 
   return undefined;
-}
-
-/**
- * The leader that a member reported losing just before an election, for logs that begin too late to
- * show that leadership.
- */
-function missedBefore({ facts, members }: LogHistory, at: number) {
-  const first = facts.find((timed) => timed.fact.lost !== undefined || timed.at > at);
-  const lost = first && Math.abs(at - first.at) < NOTICE_MS && first.fact.lost;
-  return members.find(({ names }) => lost && names.includes(lost));
 }

@@ -1,6 +1,11 @@
 /** Finds the members that were down or out of reach. */
 import { during, groupBy } from "../../../../core/base/index.ts";
-import { type ProblemFinding, changeBetween, changeBy } from "../../../../core/problems/index.ts";
+import {
+  type ProblemFinding,
+  changeBetween,
+  changeBy,
+  sumOfComplaints,
+} from "../../../../core/problems/index.ts";
 import type { FailingLink } from "../../../../core/stream/protocol/index.ts";
 import { between, firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
@@ -8,7 +13,7 @@ import { type Lookup, mayOutvote, unlessOngoing } from "../history/lookup.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isProbable, isHint } from "../read/sign.ts";
-import { evidenceOf, sumOfComplaints } from "./evidence.ts";
+import { evidenceOf } from "./evidence.ts";
 import { countIn, isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import { type UnreachablePeriod, blamedFor, partitionsIn } from "./failing-links.ts";
 

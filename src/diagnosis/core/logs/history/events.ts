@@ -1,13 +1,11 @@
 /** Finds which members were started, restarted, added, removed or cut off. */
-import { during, groupBy } from "../../../../core/base/index.ts";
 import type { LogMember } from "../place/members/members.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, STARTING_MS } from "../read/times.ts";
+import { NOTICE_MS, STARTING_MS } from "../read/times.ts";
 import { firstLeadershipFrom } from "./fact-index.ts";
-import { isSilent, lostPeers } from "./links.ts";
 import type { LifeSources } from "./lives.ts";
-import type { LogHistory, MemberEvent, Period, Voters } from "./log-history.ts";
+import type { LogHistory, MemberEvent, Period } from "./log-history.ts";
 import { majorityAmong, votersAt } from "./majority.ts";
 import type { LeadershipSources } from "./open-leadership.ts";
 import { reachedBy } from "./requests.ts";
@@ -86,69 +84,24 @@ function changesIn(sources: LifeSources, starts: readonly MemberEvent[]): readon
   });
 }
 
-const EVIDENCE_LIMIT = 5;
-
 interface Cut extends Period {
   readonly member: LogMember;
   readonly lines: readonly LinePlace[];
-  /** True if `until` is only the last complaint. Otherwise it is the first line of a contact. */
-  mayLast?: boolean;
 }
 
-/** Finds the periods in which a member was cut off from the majority, or frozen. */
+/** Finds the periods in which a member, by its own log, was cut off or frozen. */
 export function cutsIn(history: LogHistory, sources: LeadershipSources): readonly MemberEvent[] {
   const { lives } = sources;
   // A member that starts again was down, not cut off.
   const ran = ({ member, from, until }: Cut): boolean =>
     lives.nextStart(member, from - STARTING_MS) >= until + 1 && !lives.downtimeAt(member, from);
-  const said = withoutLeader(history, sources).filter(ran);
 
-  // Where cuts overlap, prefer the member's own report: failed links reveal a cut only later.
-  const cuts = [
-    said.filter(({ from, until }) => until > from),
-    withoutPeers(history).filter(ran),
-    said.filter(({ from, until }) => until === from),
-  ].reduce((known, more) => {
-    const byMember = groupBy(known, ({ member }) => member);
-    const isNew = ({ member, from, until }: Cut): boolean =>
-      during(byMember.get(member) ?? [], from - NOTICE_MS / 2, until + NOTICE_MS / 2).length === 0;
-    return known.concat(more.filter(isNew));
-  });
-
-  return cuts.map(({ member, from: at, until, lines, mayLast }) => {
-    const evidence = lines.slice(0, EVIDENCE_LIMIT).map(placeOf);
-    const isOver = until > at && until < Infinity;
-    const end = isOver && ({ until, endBound: mayLast ? "later" : "earlier" } as const);
-    return { type: "lost-contact", member, at, ...end, evidence };
-  });
-}
-
-/**
- * The periods in which so many of a member's links were silent that it couldn't reach a majority.
- */
-function withoutPeers(history: LogHistory): readonly Cut[] {
-  const { members, links, ends, areAllMembersKnown } = history;
-  // A single log without a member list isn't enough. It may know one peer by two names, and the
-  // cluster may be larger than it shows.
-  if ((ends.size < 2 && !areAllMembersKnown) || history.isInconclusive) return [];
-
-  const steps = lostPeers(links.filter(isSilent));
-  return members.flatMap((member) => {
-    const cuts: (Cut & { until: number })[] = [];
-    for (const { at, count, link } of steps.get(member.name) ?? []) {
-      const isCut = majorityAmong(sizeAt(history, at), { out: count }) === "no";
-      const open = cuts.at(-1);
-      if (open?.until !== Infinity) {
-        if (isCut) cuts.push({ member, from: at, until: Infinity, lines: link.signs });
-      } else if (!isCut && at < Infinity) {
-        open.until = link.isRepeated ? link.ended.earliest : at;
-        open.mayLast = link.isRepeated;
-      }
-    }
-
-    // Drop brief cuts: members that stall together log timeouts on waking, and reconnect at once.
-    return cuts.filter(({ from, until }) => until - from > CLOCK_ERROR_MS / 2);
-  });
+  return withoutLeader(history, sources)
+    .filter(ran)
+    .map(({ member, from: at, until, lines }) => {
+      const evidence = lines.map(placeOf);
+      return { type: "lost-contact", member, at, ...(until > at && { until }), evidence };
+    });
 }
 
 /** The periods in which a member lost a leader that kept leading, or a leader lost its majority. */
@@ -172,7 +125,8 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
     // requests don't count, since they also arrive once a complete cut has ended.
     const midway = Math.min((at + backAt) / 2, backAt - STARTING_MS);
     const reached = reachedBy(owner, history, at + STARTING_MS, midway);
-    return majorityAmong(sizeAt(history, at), { working: reached.size + 1 }) !== "yes";
+    const { count } = votersAt(history, at);
+    return majorityAmong({ count, isWhole: count > 2 }, { working: reached.size + 1 }) !== "yes";
   };
 
   const isBack = (member: LogMember, at: number): boolean =>
@@ -191,12 +145,4 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
     const isUnsaid = endsInGap || (!habits.namesLeader && isReplaced && !isBack(member, until));
     return { member, from, until: isUnsaid ? from : until, lines: lines.filter((one) => !!one) };
   });
-}
-
-/**
- * The number of voters. A list of two or fewer counts as incomplete, so one lost peer isn't a cut.
- */
-function sizeAt(history: LogHistory, at: number): Pick<Voters, "count" | "isWhole"> {
-  const { count } = votersAt(history, at);
-  return { count, isWhole: count > 2 };
 }

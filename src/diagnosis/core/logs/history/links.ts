@@ -4,14 +4,7 @@ import { changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { saidOf } from "../read/records/wording.ts";
 import { isProbable } from "../read/sign.ts";
-import {
-  CLOCK_ERROR_MS,
-  NOTICED_MS,
-  NOTICE_MS,
-  RETRY_MS,
-  SAME_EVENT_MS,
-  SETTLE_MS,
-} from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, RETRY_MS, SAME_EVENT_MS } from "../read/times.ts";
 import { dropTimesIn } from "./dropped-peers.ts";
 import { around, firstFrom, between, justAfter } from "./fact-index.ts";
 import type { FailedLink, MemberEvent, Period, TimedSign } from "./log-history.ts";
@@ -56,11 +49,10 @@ export function overlapping<Each extends { from: number; until?: number | undefi
   return spells;
 }
 
-/** From `at` on, a member has failing links to `count` peers. `link` caused this change. */
+/** From `at` on, a member has failing links to `count` peers. */
 interface Step {
   readonly at: number;
   count: number;
-  readonly link: FailedLink;
 }
 
 /**
@@ -70,12 +62,11 @@ export function lostPeers(links: readonly FailedLink[]): ReadonlyMap<string, rea
   const steps = new Map<string, Step[]>();
   const pairs = groupBy(links, ({ by, peer }) => (by < peer ? `${by}\n${peer}` : `${peer}\n${by}`));
   for (const spell of [...pairs.values()].flatMap((own) => overlapping(own))) {
-    const first = spell[0];
-    const last = spell.reduce((a, b) => (b.until > a.until ? b : a));
-    for (const name of new Set([first.by, first.peer])) {
+    const [{ by, peer, from }] = spell;
+    for (const name of new Set([by, peer])) {
       entryOf(steps, name, () => []).push(
-        { at: first.from, count: 1, link: first },
-        { at: last.until, count: -1, link: last },
+        { at: from, count: 1 },
+        { at: lastEnd(spell), count: -1 },
       );
     }
   }
@@ -130,10 +121,9 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
     const answers = isAnswer(logged[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
     if (logged.every(({ sign }) => sign.basis === "supporting")) return [];
 
-    const all = withoutIdleClosings(logged, lookup);
     const own: FailedLink[] = [];
     let first = 0;
-    for (const [index, sign] of all.entries()) {
+    for (const [index, sign] of logged.entries()) {
       const answer = answers[firstFrom(answers, sign.lastAt)];
       const contactAt = Math.min(
         findContact(sign, peer, lookup),
@@ -141,10 +131,10 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
         droppedAt(sign),
       );
 
-      const next = all[index + 1];
-      if (next !== undefined && next.at < contactAt && isRepeat(sign, next, lookup)) continue;
+      const next = logged[index + 1];
+      if (next !== undefined && next.at < Math.min(contactAt, dueAt(sign, lookup))) continue;
 
-      const spell = all.slice(first, index + 1);
+      const spell = logged.slice(first, index + 1);
       if (showFailure(spell, lookup)) own.push(linkOf(spell, contactAt, lookup));
       first = index + 1;
     }
@@ -157,28 +147,15 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
 
 /** Supporting lines need a real complaint beside them, or the loss of that peer as the leader. */
 function showFailure(signs: readonly TimedSign[], lookup: Lookup): boolean {
-  return signs.some(
-    (each) => each.sign.basis !== "supporting" || followsLoss(each, NOTICE_MS, lookup),
-  );
+  return signs.some((each) => each.sign.basis !== "supporting" || followsLoss(each, lookup));
 }
 
 /** Whether the writer had just lost that peer as its leader. */
-function followsLoss({ by, peer, at }: TimedSign, withinMs: number, { history }: Lookup): boolean {
+function followsLoss({ by, peer, at }: TimedSign, { history }: Lookup): boolean {
   const names = history.members.find(({ name }) => name === peer)?.names ?? [];
-  return between(history.facts, at - withinMs, at + 1).some(
+  return between(history.facts, at - NOTICED_MS, at + 1).some(
     ({ fact, owner }) => owner.name === by && !fact.leader && names.includes(fact.lost ?? ""),
   );
-}
-
-/**
- * Drops the supporting lines of a link that are too far from any real complaint to belong to it,
- * such as the closing of an idle connection.
- */
-function withoutIdleClosings(signs: readonly TimedSign[], lookup: Lookup): readonly TimedSign[] {
-  if (lookup.history.habits.complainsEveryMs === undefined) return signs;
-  const periods = signs.map((timed) => ({ timed, from: timed.at, until: dueAt(timed, lookup) }));
-  const runs = overlapping(periods).map((run) => run.map(({ timed }) => timed));
-  return runs.filter((run) => showFailure(run, lookup)).flat();
 }
 
 /**
@@ -194,12 +171,6 @@ function dueAt(complaint: TimedSign, lookup: Lookup): number {
 /** Whether all that is known of the peer is that it asks for votes, and is turned away each time. */
 function isOnlyAsking({ sign, peer = "" }: TimedSign, lookup: Lookup): boolean {
   return sign.detail === "disrupts" && lookup.endOf(peer) === -Infinity;
-}
-
-/** Whether `next` comes in time, or states a timeout that covers the time since the complaint. */
-function isRepeat(complaint: TimedSign, next: TimedSign, lookup: Lookup): boolean {
-  const triedAt = next.at - (next.sign.waitedMs ?? -Infinity);
-  return next.at < dueAt(complaint, lookup) || triedAt <= complaint.lastAt + SETTLE_MS;
 }
 
 /**
@@ -226,7 +197,7 @@ function lastsToEnd(last: TimedSign, lookup: Lookup): boolean {
   // Only the peer's host refuses or closes. An excerpt without a leader has nothing but its lines.
   const isStated = sign.fault === "refused" || sign.fault === "closed";
   const isAllThereIs = lookup.leaderships.length === 0 && (!isProbable(sign) || !sign.fault);
-  return isStated || isAllThereIs || followsLoss(last, NOTICED_MS, lookup);
+  return isStated || isAllThereIs || followsLoss(last, lookup);
 }
 
 /** Whether the writer has become a follower, which calls nobody. Its last calls may fail late. */

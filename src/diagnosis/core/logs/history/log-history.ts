@@ -34,8 +34,6 @@ export type CauseKind =
   | "lost-majority"
   | "slow-disk"
   | "late-heartbeats"
-  /** The member took too long to apply entries. */
-  | "slow-apply"
   | "transfer"
   /** The leader stepped down voluntarily, without naming a successor. */
   | "resigned"
@@ -67,8 +65,6 @@ export interface MemberEvent {
   readonly at: number;
   /** When the member was back. For a restart, this is when its log resumes. */
   readonly until?: number;
-  /** For a lost contact: on which side of `until` it may really have ended. */
-  readonly endBound?: "earlier" | "later" | undefined;
   /** For a restart: when the member had been told to stop. */
   readonly shutDownAt?: number;
   readonly evidence: readonly LinePlace[];

@@ -56,8 +56,6 @@ export interface Sign extends Particulars {
   /** The problem ends when it hasn't been logged for a while, whatever the rule for its kind. */
   readonly fades?: true;
   readonly fault?: LinkFault | undefined;
-  /** How long the failed attempt to connect had been waiting. */
-  readonly waitedMs?: number;
   /** The line is repeated within this time while its cause lasts. Overrides `complainsEveryMs`. */
   readonly repeatsInMs?: number;
   readonly settings?: MemberSettings;

@@ -11,7 +11,6 @@ import {
   LATE_HEARTBEAT_MS,
   NOTICE_MS,
   QUIET_MS,
-  REPEAT_MS,
   RETRY_MS,
   NOTICED_MS,
   SETTLE_MS,
@@ -218,8 +217,6 @@ function stalled({ leader, from, at, index }: LossContext): ElectionCause | unde
   return causeBy(leader, kind.cause, outlasts ? "stated" : "hinted", what, lines);
 }
 
-const STEPPED_DOWN = "lost contact with the majority and stepped down";
-
 /**
  * Detects that the leader stepped down. A leader that is cut off does so at about the time its
  * followers time out, so its line may come just after the election began.
@@ -227,7 +224,8 @@ const STEPPED_DOWN = "lost contact with the majority and stepped down";
 function steppedDown(loss: LossContext): ElectionCause | undefined {
   const { leader, from, at, index } = loss;
   const alone = index.events(leader, "lost-majority", from, soonAfter(loss, 2 * CLOCK_ERROR_MS));
-  if (alone.length > 0) return causeBy(leader, "lost-majority", "stated", STEPPED_DOWN, alone);
+  const what = "lost contact with the majority and stepped down";
+  if (alone.length > 0) return causeBy(leader, "lost-majority", "stated", what, alone);
   const lines = index.events(leader, "resigned", from, at);
   return causeBy(leader, "resigned", "stated", "gave up the lead", lines);
 }
@@ -262,12 +260,17 @@ export function candidateCutOff(
   const cut = mayBeFrozen
     ? undefined
     : causeBy(candidate, "lost-contact", basis, what, ends.flat());
-  const gaveUp =
-    cut?.basis === "inferred" ? index.events(candidate, "lost-majority", at - NOTICED_MS, at) : [];
   const unaware = removed(candidate, "did not know that it had been", 0, loss);
 
+  // A candidate that had just stepped down was not cut off from this leader, but replaced by it.
+  const gaveUp = index.events(candidate, "lost-majority", at - NOTICED_MS, at);
+  const deposed = "had lost contact with the majority and stepped down";
   return (
-    unaware ?? causeBy(candidate, "lost-majority", "hinted", `had ${STEPPED_DOWN}`, gaveUp) ?? cut
+    unaware ??
+    (cut?.basis === "inferred"
+      ? causeBy(candidate, "lost-majority", "hinted", deposed, gaveUp)
+      : undefined) ??
+    cut
   );
 }
 
@@ -298,14 +301,6 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): ElectionCa
   const what = `${who} lost contact with ${leader.name}`;
 
   return { cause: "unreachable", culprit, what, basis, evidence, isOnlyTimeout };
-}
-
-/** Detects that the leader was slow to apply entries just then. That may explain its loss. */
-export function slowApply({ leader, from, at, index }: LossContext): ElectionCause | undefined {
-  const slow = index
-    .events(leader, "slow-apply", Math.max(from, at - NOTICE_MS / 2), at + REPEAT_MS)
-    .filter((line) => line.at - (line.fact.forMs ?? 0) <= at);
-  return causeBy(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
 }
 
 /**

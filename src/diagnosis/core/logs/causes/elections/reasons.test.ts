@@ -40,10 +40,10 @@ test.each([
 
   expect(election).toMatchObject({
     term: 3,
-    reason: `${away} rejoined with term 3, forcing a to step down.`,
-    culprit: away,
+    cause: "newer-term",
     confidence: "proven",
   });
+  expect(election?.reason).toContain(`a stepped down because ${away} had a newer term`);
 });
 
 test("a loser that tells the old leader of the new term has not caused the election", () => {

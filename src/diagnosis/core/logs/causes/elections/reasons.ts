@@ -6,7 +6,6 @@ import { shortened } from "../../read/signs/sign-log.ts";
 import { timeOfDay } from "../../read/log-time.ts";
 import { lacksLines } from "../../read/unread-lines.ts";
 import {
-  AT_ONCE_MS,
   CLOCK_ERROR_MS,
   NOTICE_MS,
   REPEAT_MS,
@@ -46,13 +45,12 @@ const LOGGED_AT_ONCE: ReadonlySet<CauseKind> = new Set([
   "newer-term",
   "resigned",
   "shutdown",
-  "slow-apply",
   "transfer",
 ]);
 
 const unknown = (reason: string): Reason => ({ reason, confidence: "unknown", evidence: [] });
-const FOUNDED: Reason = {
-  reason: "It probably started a new cluster.",
+const LONE_WIN: Reason = {
+  reason: "A new member probably led its own one-member cluster before it joined the others.",
   confidence: "probable",
   evidence: [],
   cause: "cluster-started",
@@ -102,6 +100,8 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
     const cause = detectClusterStart(turn, sources) ?? findCause(turn, previous, sources);
     turn.cause = cause;
 
+    const isAtBeginning = !turn.before && (history.facts[0]?.at ?? at) >= at - NOTICED_MS;
+
     // Without a direct cause, look for a problem of the replaced leader or, if nobody won, of the
     // candidates.
     const reason =
@@ -109,7 +109,9 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
         ? describeCause(cause, election, sources)
         : previous
           ? (explainByProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
-          : explainFirst(turn, sources);
+          : isAtBeginning
+            ? FIRST
+            : UNKNOWN;
 
     const crash = cause?.cause === "stopped" && explainByProblem(crashes, [cause.culprit], at);
     const known = crash ? { ...reason, ...crash, confidence: reason.confidence } : reason;
@@ -123,18 +125,8 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
   });
 
   for (const election of history.elections.filter(isAlone)) {
-    Object.assign(election, explainLoneWin(election, sources));
+    Object.assign(election, LONE_WIN);
   }
-}
-
-function explainLoneWin({ winner, at }: PlainElection, { index }: Sources): Reason {
-  const win = winner && index.find(winner, at, at + RETRY_MS, ({ fact }) => fact.role === "leader");
-  return {
-    reason: "A new member probably led its own one-member cluster before it joined the others.",
-    confidence: "probable",
-    evidence: win ? [win] : [],
-    cause: "cluster-started",
-  };
 }
 
 function explainByProblem(
@@ -176,11 +168,8 @@ function findCause(
   if (fate !== undefined) return fate;
   if (ledOn) return first && causes.candidateCutOff(first, loss);
 
-  const rejoin =
-    detectRejoinMeanwhile(election, before, loss, sources) ??
-    (failed && wasCandidateCutOff(failed, before)
-      ? detectRejoin(failed.election, loss, sources)
-      : detectRejoinAfterRefusal(loss, sources));
+  const wasCutOff = failed && wasCandidateCutOff(failed, before);
+  const rejoin = wasCutOff ? detectRejoin(failed.election, loss, sources) : undefined;
   if (rejoin !== undefined) return rejoin;
 
   // A leader that starts the next election itself was not lost.
@@ -265,7 +254,6 @@ function findCauseOfLoss(
   const isConfirmed = isLossConfirmed(election, leader, sources);
   const cause =
     causes.unreachable(loss, isConfirmed) ??
-    causes.slowApply(loss) ??
     detectDisconnect(loss, sources) ??
     detectNewerTerm(before, sources);
   if (cause !== undefined || !isConfirmed) return cause;
@@ -300,11 +288,6 @@ function isCandidacy({ fact }: TimedFact): boolean {
   return fact.role === "candidate" || fact.role === "pre-candidate";
 }
 
-function describeRejoin(leader: LogMember, term?: number): string {
-  const withTerm = term === undefined ? "a higher term" : `term ${term}`;
-  return `rejoined with ${withTerm}, forcing ${leader.name} to step down`;
-}
-
 /**
  * Detects that a member that was cut off rejoined with a higher term, and so deposed the leader.
  */
@@ -320,53 +303,9 @@ function detectRejoin(
   // Several members may have been cut off. The leader's own line says which one sent the term.
   const sender = said.find(({ fact }) => fact.type === "outdated")?.fact.other;
   const member = sender === undefined ? candidates[0] : members.named(sender);
-  const what = describeRejoin(leader, term);
-  if (said.length > 0) return member && causes.causeBy(member, "returned", "stated", what, said);
-
-  // If the leader logged nothing about it, infer the cause only if it starts the next election.
-  if (!member || !index.find(leader, at, at + 1, isCandidacy)) return undefined;
-  const tries = index.own(member, at - NOTICED_MS, at).filter(isCandidacy);
-  return causes.causeBy(member, "returned", "inferred", what, tries);
-}
-
-/**
- * Detects that a member rejoined during the election that it began while it was cut off. Its higher
- * term deposes the leader. Another member then becomes a candidate in that term, and wins.
- */
-function detectRejoinMeanwhile(
-  { candidates: [first], winner, term, at }: PlainElection,
-  before: LogLeadership,
-  loss: LossContext,
-  { history, index, lookup, members }: Sources,
-): ElectionCause | undefined {
-  if (first === undefined || winner === undefined || winner === first) return undefined;
-  const line = findNewerTerm(before, history)?.line;
-  if (line === undefined || line.at < at) return undefined;
-  if (members.named(line.fact.other ?? "") !== first) return undefined;
-  const wonAt = lookup.nextWin(at);
-  const winnerStoodAt = index.find(winner, at, wonAt, isCandidacy)?.at ?? wonAt;
-  if (winnerStoodAt - line.at <= AT_ONCE_MS) return undefined;
-  if (causes.candidateCutOff(first, loss)?.cause !== "lost-contact") return undefined;
-  return causes.causeBy(first, "returned", "stated", describeRejoin(loss.leader, term), [line]);
-}
-
-/** Detects that the leader refused a member its vote, and then learned of its higher term. */
-function detectRejoinAfterRefusal(
-  { leader, from, at, index }: LossContext,
-  { members }: Sources,
-): ElectionCause | undefined {
-  const refusals = new Map<LogMember, TimedFact>();
-  for (const line of index.own(leader, from, at)) {
-    const { fact } = line;
-    if (fact.type === "voted" && !fact.granted) refusals.set(members.named(fact.other), line);
-    if (fact.type !== "outdated" || line.at === at) continue;
-    const culprit = members.named(fact.other);
-    const refusal = refusals.get(culprit);
-    const what = describeRejoin(leader);
-    if (refusal) return causes.causeBy(culprit, "returned", "inferred", what, [refusal, line]);
-  }
-
-  return undefined;
+  const withTerm = term === undefined ? "a higher term" : `term ${term}`;
+  const what = `rejoined with ${withTerm}, forcing ${leader.name} to step down`;
+  return member && causes.causeBy(member, "returned", "stated", what, said);
 }
 
 /**
@@ -381,7 +320,7 @@ function detectNewerTerm(before: LogLeadership, { history }: Sources): ElectionC
   return { cause: "newer-term", what: said.clause, basis: "stated", detail, evidence: [said.line] };
 }
 
-/** Detects that a member logged the loss of its leader, in a line that doesn't name the leader. */
+/** Detects that a member logged the shutdown of its leader, in a line that doesn't name the leader. */
 function detectDisconnect(
   {
     leader,
@@ -393,15 +332,11 @@ function detectDisconnect(
 ): ElectionCause | undefined {
   const until = firstFrom(facts, justAfter(at));
   const near = facts.slice(Math.max(firstFrom(facts, from), until - NEAR_LIMIT), until);
-  const said = near.filter(({ fact }) => fact.isDisconnected);
+  const said = near.filter(({ fact }) => fact.isShutDown);
   const first = said.find(({ owner }) => owner === candidates[0]) ?? said[0];
   if (first === undefined) return undefined;
 
   const lines = said.filter(({ owner }) => owner === first.owner);
-  if (!first.fact.isShutDown) {
-    const what = `${first.owner.name} lost its connection to the leader`;
-    return { cause: "unreachable", what, basis: "hinted", evidence: lines };
-  }
 
   // A leader that shuts down closes its connections soon after, which shows who it was.
   const after = facts.slice(firstFrom(facts, first.at), firstFrom(facts, first.at + NOTICE_MS / 2));
@@ -479,17 +414,6 @@ function describeCause(found: ElectionCause, { at }: PlainElection, sources: Sou
     cause,
     ...(culprit !== undefined && { culprit: culprit.name }),
   };
-}
-
-/** The reason for the first election in the logs, if no cause was found. */
-function explainFirst({ election, before }: Turn, { history }: Sources): Reason {
-  const { at } = election;
-  if (before) return UNKNOWN;
-  if ((history.facts[0]?.at ?? at) >= at - NOTICED_MS) return FIRST;
-
-  // The node that the others join need not be the first to start.
-  const followsLoneWin = history.leaders.some(({ isAlone, from }) => isAlone && from < at);
-  return followsLoneWin && election.term === 1 ? FOUNDED : UNKNOWN;
 }
 
 /** In place of a cause, quotes the last lines about trouble that the first candidate logged. */

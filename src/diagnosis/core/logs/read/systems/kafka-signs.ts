@@ -16,12 +16,12 @@ const TO_CONTROLLER = String.raw`\[(?:RaftManager|\w+ToController\w+) \w+=(\d+)[
 const SETUP = { longestMs: 30_000, jitter: 0.2, pauseMs: 5_000 } as const;
 
 /** The pace of attempts to connect, given the timeout that a line states. */
-function paceAfter(waitedMs: number): Pick<Sign, "waitedMs" | "repeatsInMs"> {
+function paceAfter(waitedMs: number): Pick<Sign, "repeatsInMs"> {
   const { longestMs, jitter, pauseMs } = SETUP;
   const isDefault = waitedMs <= longestMs * (1 + jitter);
   // The limit was raised to a value that we don't know, so the timeout may double again.
   const nextMs = isDefault ? longestMs : (2 * waitedMs) / (1 - jitter);
-  return { waitedMs, repeatsInMs: nextMs * (1 + jitter) + pauseMs };
+  return { repeatsInMs: nextMs * (1 + jitter) + pauseMs };
 }
 
 export const KAFKA_SIGNS: readonly SignPattern[] = [
