@@ -75,11 +75,8 @@ export function diagnosed(indexed: IndexedHistory, found = findingsIn(indexed)):
   return { ...indexed.history, caveat, diagnosis: diagnosisFrom(findings, indexed.lookup) };
 }
 
-function caveatOf(
-  { history, lookup }: IndexedHistory,
-  findings: readonly ProblemFinding[],
-): string | undefined {
-  return history.caveat ?? doubtOfLeaderless(lookup, findings) ?? doubtOfContact(lookup, findings);
+function caveatOf({ history, lookup }: IndexedHistory, all: readonly ProblemFinding[]) {
+  return history.caveat ?? doubtOfLeaderless(lookup, all) ?? doubtOfContact(lookup, all);
 }
 
 /** Diagnoses servers that run no Raft group, and so need neither a leader nor a majority. */

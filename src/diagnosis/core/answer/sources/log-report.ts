@@ -27,14 +27,21 @@ export function reportOfLogs(
 ): Report {
   const outline = outlineOf(history);
   const end = historyEnd(history);
+  const outages = problems.filter((it) => it.kind === "no-majority" && it.effect !== "risk");
+  const isListed = history.areAllMembersKnown;
   const status = statusAt(history, problems, Math.max(end, now));
   const leaderships = leadershipsBy(status, history, problems);
   const { system, begin = end, diedLater } = outline;
   const clock = clockOf(0, begin, end, status.cluster.origin);
 
+  const minorityText = ({ from, until = Infinity }: LogLeadership): string => {
+    const lost = isListed && outages.find((it) => it.from > from && it.from < until);
+    return lost ? `; no majority from ${clock.exact(lost.from)} or earlier` : "";
+  };
   const spanOf = (leadership: LogLeadership): string =>
     `${clock.exact(leadership.from)}${leadership.isHearsay ? " or earlier" : ""} ` +
     endText(leadership, clock.exact) +
+    minorityText(leadership) +
     (leadership.leader === diedLater && leadership.until === end ? " or later" : "");
 
   return {

@@ -66,10 +66,9 @@ export function doubtOfContact(lookup: Lookup, all: readonly ProblemFinding[]): 
   );
   if (open === undefined) return undefined;
 
-  const { nameOf, time } = setupOf(lookup);
-  const clock = { time, isUndated: isUndated(open.from) };
-  const lines = open.complaints ? complaintsText(open.complaints, clock) : "its last trouble";
-  return `No line shows a contact with ${listOf(open.members.map(nameOf))} after ${lines}`;
+  const setup = { ...setupOf(lookup), isUndated: isUndated(open.from) };
+  const lines = open.complaints ? complaintsText(open.complaints, setup) : "its last trouble";
+  return `No line shows a contact with ${listOf(open.members.map(setup.nameOf))} after ${lines}`;
 }
 
 /**

@@ -402,7 +402,6 @@ function buildFinding(
   const facts = gatherFacts(outage, causes, lookup);
   const { writers, voters, isBlocked, view } = facts;
   const { count, detail } = describeAttempts(facts, lookup);
-  const witness = findWitness(facts, lookup);
   // Rule 3: a shutdown may be the beginning itself, but a complaint comes only after a timeout.
   const isEvent = during(causes, from).some((it) => (it.began?.earliest ?? it.from) === from);
   const isProven = isCounted && voters.isWhole && !lacksLines(lookup.history, from, until);
@@ -413,10 +412,10 @@ function buildFinding(
     others: listAffected(facts, lookup),
     from,
     until: unlessOngoing(until),
-    began: changeBy(from, witness ? view?.isSeen && view.from === from : isEvent),
+    began: changeBy(from, isEvent),
     ended: dateEnd(outage, writers, causes, lookup),
     count,
-    witness,
+    witness: findWitness(facts, lookup),
     confidence: isProven ? "proven" : "probable",
     isMajorityGone: isProven && leavesTooFew(listDown(facts, lookup), from, lookup),
     detail: countsLaggingVoter(facts) ? "behind" : detail,

@@ -96,12 +96,11 @@ export function cutsIn(history: LogHistory, sources: LeadershipSources): readonl
   const ran = ({ member, from, until }: Cut): boolean =>
     lives.nextStart(member, from - STARTING_MS) >= until + 1 && !lives.downtimeAt(member, from);
 
-  return withoutLeader(history, sources)
-    .filter(ran)
-    .map(({ member, from: at, until, lines }) => {
-      const evidence = lines.map(placeOf);
-      return { type: "lost-contact", member, at, ...(until > at && { until }), evidence };
-    });
+  const cuts = withoutLeader(history, sources).filter(ran);
+  return cuts.map(({ member, from: at, until, lines }) => {
+    const evidence = lines.map(placeOf);
+    return { type: "lost-contact", member, at, ...(until > at && { until }), evidence };
+  });
 }
 
 /** The periods in which a member lost a leader that kept leading, or a leader lost its majority. */
