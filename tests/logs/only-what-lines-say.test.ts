@@ -54,6 +54,17 @@ describe("a complaint that a system repeats", () => {
     expect(text).not.toMatch(/Healthy|tolerates/);
   });
 
+  test("rules out health if the log ends just after it, even with a contact", () => {
+    const answers = manager(
+      31.5,
+      "Insufficient remaining votes to become leader (rejected by [3])",
+    );
+    expect(told(...LEADS, timeout(31), answers)).toContain(
+      "These lines end just after a failed call.",
+    );
+    expect(told(...LEADS, timeout(31), answers, other(600))).toMatch(/^Healthy/);
+  });
+
   test("is an ongoing problem if a line states its effect", () => {
     const stands = becomes(32, "CandidateState(localId=1, epoch=6)", "Unattached(epoch=5)");
     const problems = ongoingIn(STARTS, timeout(31), stands);

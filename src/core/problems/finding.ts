@@ -157,9 +157,12 @@ export interface Occurrence extends Particulars {
   readonly isMajorityGone?: boolean | undefined;
   /**
    * The members that say so, and a `detail` for what they say, if nothing shows more than their own
-   * word. The sentences then don't speak of the cluster's majority.
+   * word. The sentences then don't speak of the cluster's majority. `gaveUp`: one of them stepped
+   * down for lack of a quorum.
    */
-  readonly witness?: { readonly names: readonly string[]; readonly symptom: string } | undefined;
+  readonly witness?:
+    | { readonly names: readonly string[]; readonly symptom: string; readonly gaveUp: boolean }
+    | undefined;
   /** The term of the leader that lacks a majority. */
   readonly term?: number | undefined;
   /**

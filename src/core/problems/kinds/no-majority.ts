@@ -75,7 +75,10 @@ function minorityViewWords(found: Case): ProblemWords {
 }
 
 /** Words only what some members say of themselves. */
-function witnessWords(found: Case, { names, symptom }: NonNullable<Case["witness"]>): ProblemWords {
+function witnessWords(
+  found: Case,
+  { names, symptom, gaveUp }: NonNullable<Case["witness"]>,
+): ProblemWords {
   const { tense, when, setup } = found;
   const them = listOf(names.map(setup.nameOf));
   const has = plural(names.length, "has", "have");
@@ -87,11 +90,12 @@ function witnessWords(found: Case, { names, symptom }: NonNullable<Case["witness
     count: isAsking(found.detail) ? found.count : 1,
   };
 
+  const had = gaveUp && names.length === 1 ? "reported a lost majority, and had" : "had";
   const isStalled = symptom === "stalls";
   const brief = isStalled ? `requests of ${them} time out` : `${them} ${has} no leader`;
   const state = isStalled
     ? `${symptomText(own)}, ${when}`
-    : `${them} ${tense(`${has} had`, "had")} no leader ${when}`;
+    : `${them} ${tense(`${has} had`, had)} no leader ${when}`;
   const how =
     isAsking(symptom) || symptom === "stepped down"
       ? `: ${symptomText({ ...own, them: plural(names.length, "it", "they") })}`

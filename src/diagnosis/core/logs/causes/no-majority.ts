@@ -587,8 +587,8 @@ function findWitness(facts: OutageFacts, lookup: Lookup): ProblemFinding["witnes
     return undefined;
   }
 
-  const hasSteppedDown = !!view?.hasSteppedDown && !!lookup.history.habits.groups;
-  const candidates = [...new Set(writersAttempts.map(({ candidate }) => candidate))];
-  const symptom = nameSymptom(signs, candidates.length, hasSteppedDown);
-  return { names: (candidates.length > 0 ? candidates : writers).toSorted(), symptom };
+  const gaveUp = view?.hasSteppedDown === true;
+  const asking = [...new Set(writersAttempts.map(({ candidate }) => candidate))];
+  const symptom = nameSymptom(signs, asking.length, gaveUp && !!lookup.history.habits.groups);
+  return { names: (asking.length > 0 ? asking : writers).toSorted(), symptom, gaveUp };
 }
