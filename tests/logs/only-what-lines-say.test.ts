@@ -59,9 +59,7 @@ describe("a complaint that a system repeats", () => {
       31.5,
       "Insufficient remaining votes to become leader (rejected by [3])",
     );
-    expect(told(...LEADS, timeout(31), answers)).toContain(
-      "These lines end just after a failed call.",
-    );
+    expect(told(...LEADS, timeout(31), answers)).toContain("These lines end just after a timeout.");
     expect(told(...LEADS, timeout(31), answers, other(600))).toMatch(/^Healthy/);
   });
 

@@ -17,7 +17,7 @@ import { isUndated, withoutYear, writeLogTime } from "../read/log-time.ts";
 import { EXIT_MS } from "../read/times.ts";
 import { productBehind } from "../read/products.ts";
 
-const TOO_SOON = "These lines end just after a failed call";
+const TOO_SOON = "These lines end just after a timeout";
 const DATE = "2026-12-26 ".length;
 /** Matches an address with a port, except wildcard addresses such as `0.0.0.0`. */
 const DIALLABLE = /^(?!0\.|\[::\])(?:[\w.-]+|\[[\da-f:]+\]):\d{2,}$/;
@@ -68,8 +68,8 @@ export function doubtOfContact(lookup: Lookup, all: readonly ProblemFinding[]): 
   );
   // A single log that ends just after a timeout can't show yet that the contact lasts.
   const { links, ends } = lookup.history;
-  const isFresh = ({ isRepeated, ended }: FailedLink): boolean =>
-    isRepeated && ended.earliest > lookup.end - EXIT_MS;
+  const isFresh = ({ isRepeated, fault, ended }: FailedLink): boolean =>
+    isRepeated && fault === "timed out" && ended.earliest > lookup.end - EXIT_MS;
   if (open === undefined) return ends.size === 1 && links.some(isFresh) ? TOO_SOON : undefined;
 
   const setup = { ...setupOf(lookup), isUndated: isUndated(open.from) };
