@@ -49,15 +49,18 @@ describe("attempts to connect that time out", () => {
 
   it("are over once the next one is overdue, and may begin again", () => {
     expect(cutsIn([...LEADS, ...TIMEOUTS, other(140)])).toEqual([[12, false]]);
-    expect(cutsIn([...LEADS, ...TIMEOUTS, timeout(300, 10)])).toEqual([
+    expect(cutsIn([...LEADS, ...TIMEOUTS, timeout(300, 10), timeout(320, 20)])).toEqual([
       [300, true],
       [12, false],
     ]);
   });
 
-  it("are one cut if the limit of the timeout was raised", () => {
+  it("last if the limit of the timeout was raised", () => {
     const longer = [timeout(160, 64), timeout(288, 127), other(400)];
-    expect(cutsIn([...LEADS, ...TIMEOUTS, ...longer])).toEqual([[12, true]]);
+    expect(cutsIn([...LEADS, ...TIMEOUTS, ...longer])).toEqual([
+      [160, true],
+      [12, false],
+    ]);
   });
 
   it("are one cut for a member that is unattached between its pre-votes", () => {

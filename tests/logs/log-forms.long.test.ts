@@ -235,26 +235,26 @@ describe("a clock that no vote aligns", () => {
   });
 });
 
-describe("what happened just before an election is its probable cause", () => {
+describe("what happened just before an election explains it only if a line links the two", () => {
   const early = changeLines(ETCD, (line) => (timeIn(line) < "2026-01-05T10:00:10" ? line : []));
   const causeAfter = (line: string) =>
     historyOfLines(withLine(early, "etcd-a.log", line)).elections[1];
 
-  it.each([
-    ["slow-apply", etcdLine("09.000", "apply request took too long", { took: "2.6s" })],
-    ["added", etcdLine("07.000", "added member", { "added-peer-id": "d4000000000000d4" })],
-  ])("%s", (cause, line) => {
-    expect(causeAfter(line)).toMatchObject({ cause, confidence: "probable" });
+  it("slow applying doesn't", () => {
+    const slow = etcdLine("09.000", "apply request took too long", { took: "2.6s" });
+    expect(causeAfter(slow)?.cause).toBeUndefined();
   });
 
-  it("a clock that was set", () => {
+  it("a new member doesn't", () => {
+    const added = etcdLine("07.000", "added member", { "added-peer-id": "d4000000000000d4" });
+    expect(causeAfter(added)?.cause).toBe(historyOfLines(early).elections[1]?.cause);
+  });
+
+  it("a clock that was set doesn't", () => {
     const set = changeLines(early, (line, file) =>
       file === "etcd-b.log" && timeIn(line) > "2026-01-05T10:00:08" ? shifted(line, -600) : line,
     );
-    expect(historyOfLines(set).elections[1]).toMatchObject({
-      cause: "clock-jump",
-      confidence: "probable",
-    });
+    expect(historyOfLines(set).elections[1]?.cause).toBe(historyOfLines(early).elections[1]?.cause);
   });
 
   it("not a read that waited for a leader", () => {
@@ -275,7 +275,7 @@ it("lists lines that a new version words otherwise", () => {
   ]);
 });
 
-it("the leader's log alone tells of a member that came back with a higher term", () => {
+it("the leader's log alone tells of the newer term that deposed it", () => {
   const { elections } = historyOfLines({
     "etcd-a.log": [
       etcdLine("02.000", `${A} [vote: ${A}] ignored MsgVote from ${C} [index: 9] at term 8: lease`),
@@ -286,7 +286,7 @@ it("the leader's log alone tells of a member that came back with a higher term",
     ],
   });
 
-  expect(elections).toMatchObject([{ term: 11, cause: "returned", culprit: C }]);
+  expect(elections).toMatchObject([{ term: 11, cause: "newer-term" }]);
 });
 
 it.each([
@@ -295,7 +295,7 @@ it.each([
 ])("a RabbitMQ node is known by %s", (_, fileOf) => {
   const { members, elections } = historyOfLines(renamed(sampleLogs("rabbitmq"), fileOf));
   expect(members).toHaveLength(2);
-  expect(elections).toMatchObject([{ candidates: [{ name: "rabbit@b" }], confidence: "probable" }]);
+  expect(elections).toMatchObject([{ candidates: [{ name: "rabbit@b" }] }]);
 });
 
 it("a candidacy in vain is not the election that is won much later in the same term", () => {

@@ -10,3 +10,4 @@ export { separatesMore } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
 export { type Basis, type When, changeBetween, changeBy } from "./when.ts";
 export { memberState, problemsByMember } from "./member-state.ts";
+export { complaintsText, sumOfComplaints } from "./kinds/unreachable.ts";

@@ -1,5 +1,5 @@
 /** Builds a report from the history of logs. */
-import { firstIndexWhere, entryOf, mapSome } from "../../../../core/base/index.ts";
+import { entryOf, mapSome } from "../../../../core/base/index.ts";
 import {
   type LogHistory,
   type LogStatus,
@@ -27,18 +27,21 @@ export function reportOfLogs(
 ): Report {
   const outline = outlineOf(history);
   const end = historyEnd(history);
-  const minorities = problems
-    .filter(({ kind, effect }) => kind === "no-majority" && effect !== "risk")
-    .toSorted((a, b) => a.from - b.from);
+  const outages = problems.filter((it) => it.kind === "no-majority" && it.effect !== "risk");
+  const isListed = history.areAllMembersKnown;
   const status = statusAt(history, problems, Math.max(end, now));
   const leaderships = leadershipsBy(status, history, problems);
   const { system, begin = end, diedLater } = outline;
   const clock = clockOf(0, begin, end, status.cluster.origin);
 
+  const minorityText = ({ from, until = Infinity }: LogLeadership): string => {
+    const lost = isListed && outages.find((it) => it.from > from && it.from < until);
+    return lost ? `; no majority from ${clock.exact(lost.from)} or earlier` : "";
+  };
   const spanOf = (leadership: LogLeadership): string =>
     `${clock.exact(leadership.from)}${leadership.isHearsay ? " or earlier" : ""} ` +
     endText(leadership, clock.exact) +
-    minorityText(leadership, minorities, clock) +
+    minorityText(leadership) +
     (leadership.leader === diedLater && leadership.until === end ? " or later" : "");
 
   return {
@@ -61,7 +64,7 @@ export function reportOfLogs(
       from: leadership.from,
       until: latestEnd(leadership) ?? leadership.until,
       beganUnseen: leadership.isHearsay,
-      endedUnseen: latestEnd(leadership) !== undefined,
+      endedUnseen: latestEnd(leadership) !== undefined || leadership.isEndNoticed === true,
       mayHaveLedOn: mayHaveLedOn(leadership),
       remark: leadership.isAlone ? " (in its own one-member cluster)" : "",
       span: () => spanOf(leadership),
@@ -121,7 +124,13 @@ function electionsOf(history: LogHistory): readonly ReportElection[] {
 
 function eventOf(event: MemberEvent, history: LogHistory): ReportEvent {
   const { type, member, at, until = at, shutDownAt } = event;
-  const told = { type, name: member.name, at, until, evidence: placesOf(event.evidence, history) };
+  const told = {
+    type,
+    name: member.name,
+    at,
+    until,
+    evidence: placesOf(event.evidence, history),
+  };
   return shutDownAt === undefined ? told : { ...told, at: shutDownAt, wasShutDown: true };
 }
 
@@ -138,18 +147,6 @@ function lossesIn(history: LogHistory): readonly ReportEvent[] {
   });
 }
 
-function minorityText(
-  { from, until = Infinity }: LogLeadership,
-  minorities: Report["problems"],
-  { exact }: AnswerClock,
-): string {
-  const isLater = (index: number): boolean => (minorities[index]?.from ?? 0) > from;
-  const lost = minorities[firstIndexWhere(0, minorities.length, isLater)];
-  if (lost === undefined || lost.from >= until) return "";
-  const { from: begin, until: end = Infinity } = lost;
-  return `; no majority from ${exact(begin)}${end < until ? ` to ${exact(end)}` : ""}`;
-}
-
 function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string {
   const { until, end } = leadership;
   const untilLatest = latestEnd(leadership);
@@ -157,7 +154,9 @@ function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string 
   if (mayHaveLedOn(leadership)) {
     return `to ${time(until)}; these logs don't show whether it stayed leader`;
   }
-  if (untilLatest === undefined) return `to ${time(until)}`;
+  if (untilLatest === undefined) {
+    return `to ${time(until)}${leadership.isEndNoticed ? " or earlier" : ""}`;
+  }
   const why = end?.isInGap ? "where the logs have a gap" : "where no line shows its end";
   return `to some time between ${time(until)} and ${time(untilLatest)}, ${why}`;
 }

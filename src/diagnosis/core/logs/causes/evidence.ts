@@ -7,16 +7,13 @@ import {
 } from "../../../../core/stream/protocol/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import type { LogHistory, TimedSign } from "../history/log-history.ts";
+import { countIn } from "../history/links.ts";
 import { isUndated } from "../read/log-time.ts";
 import { shortened } from "../read/signs/sign-log.ts";
 import { saidOf, textOf, withoutNumbers, type Wording } from "../read/records/wording.ts";
 import type { Lookup } from "../history/lookup.ts";
 
 const QUOTE_LIMIT = 300;
-
-export function countIn(signs: readonly { readonly count: number }[]): number {
-  return signs.reduce((sum, { count }) => sum + count, 0);
-}
 
 /**
  * Picks up to two lines to quote, one for each of the most informative kinds of line. `isSource`

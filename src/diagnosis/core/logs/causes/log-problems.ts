@@ -1,20 +1,23 @@
 /** Turns the findings from logs into worded problems, for both answers and recordings. */
-import { displayText, extended } from "../../../../core/base/index.ts";
+import { displayText, extended, listOf } from "../../../../core/base/index.ts";
 import {
   type ProblemFinding,
   type Setup,
+  complaintsText,
   inAnswerOrder,
   problemOf,
   withQuotaEffects,
 } from "../../../../core/problems/index.ts";
 import type { Lookup } from "../history/lookup.ts";
 import { lastSignOf } from "../history/last-sign.ts";
-import type { LogDiagnosis, LogHistory } from "../history/log-history.ts";
+import type { FailedLink, LogDiagnosis, LogHistory } from "../history/log-history.ts";
 import { votersAt } from "../history/majority.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
 import { isUndated, withoutYear, writeLogTime } from "../read/log-time.ts";
+import { EXIT_MS } from "../read/times.ts";
 import { productBehind } from "../read/products.ts";
 
+const TOO_SOON = "These lines end just after a timeout";
 const DATE = "2026-12-26 ".length;
 /** Matches an address with a port, except wildcard addresses such as `0.0.0.0`. */
 const DIALLABLE = /^(?!0\.|\[::\])(?:[\w.-]+|\[[\da-f:]+\]):\d{2,}$/;
@@ -52,6 +55,26 @@ export function diagnosisFrom(all: readonly ProblemFinding[], lookup: Lookup): L
 
   const lastSigns = lookup.history.members.flatMap(({ name }) => lastSignOf(name, lookup));
   return { problems: inAnswerOrder(problems), lastSigns };
+}
+
+/**
+ * Rule 11: the caveat for complaints about a member that no contact follows. They are too few or too
+ * old for an ongoing problem, and still rule out "Healthy".
+ */
+export function doubtOfContact(lookup: Lookup, all: readonly ProblemFinding[]): string | undefined {
+  if (all.some(({ until }) => until === undefined)) return undefined;
+  const open = all.findLast(
+    ({ kind, ended }) => kind === "unreachable" && ended?.latest === Infinity,
+  );
+  // A single log that ends just after a timeout can't show yet that the contact lasts.
+  const { links, ends } = lookup.history;
+  const isFresh = ({ isRepeated, fault, ended }: FailedLink): boolean =>
+    isRepeated && fault === "timed out" && ended.earliest > lookup.end - EXIT_MS;
+  if (open === undefined) return ends.size === 1 && links.some(isFresh) ? TOO_SOON : undefined;
+
+  const setup = { ...setupOf(lookup), isUndated: isUndated(open.from) };
+  const lines = open.complaints ? complaintsText(open.complaints, setup) : "its last trouble";
+  return `No line shows a contact with ${listOf(open.members.map(setup.nameOf))} after ${lines}`;
 }
 
 /**

@@ -2,7 +2,7 @@
  * Finds trouble that no problem explains, and the warnings near it, which need not be its cause.
  */
 import { groupBy, during } from "../../../../core/base/index.ts";
-import { type LogHistory, type TimeSpan, latestEnd } from "../history/log-history.ts";
+import { type LogHistory, type TimeSpan, latestEnd, mayHaveLedOn } from "../history/log-history.ts";
 import { silenceTells } from "../place/coverage.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../read/times.ts";
@@ -164,32 +164,21 @@ export function unexplainedLoss(history: LogHistory, problems: readonly Problem[
   const { elections } = history;
   // A member that gives up its own one-member cluster has lost nothing.
   const leaders = history.leaders.filter(({ isAlone }) => !isAlone);
-  for (const { at, term, confidence, winner, earlierLoss, firstSeen } of elections.toReversed()) {
+  for (const { at, term, confidence, winner, earlierLoss } of elections.toReversed()) {
     if ((earlierLoss?.confidence ?? confidence) !== "unknown" || winner === undefined) continue;
     const place = leaders.findLastIndex(
       (each) => each.from < at && (term === undefined || each.term !== term),
     );
     const before = leaders[place];
     const until = leaders[place + 1]?.from ?? at;
-    const lost = before?.leader ?? missedBefore(history, at);
-    if (lost === undefined || (before === undefined && lost === winner)) continue;
+    if (before === undefined) continue;
 
-    const lostAt = Math.min(at, (before && latestEnd(before)) ?? before?.until ?? at);
-    const isSeen = before !== undefined && !(firstSeen && lostAt === at);
+    const lostAt = Math.min(at, latestEnd(before) ?? before.until ?? at);
+    const isSeen = before.until === lostAt && !before.isEndNoticed && !mayHaveLedOn(before);
     if (!hasCauseNear(problems, lostAt, until)) {
-      return { lostLeader: lost.name, at: lostAt, until, isSeen };
+      return { lostLeader: before.leader.name, at: lostAt, until, isSeen };
     }
   }
 
   return undefined;
-}
-
-/**
- * The leader that a member reported losing just before an election, for logs that begin too late to
- * show that leadership.
- */
-function missedBefore({ facts, members }: LogHistory, at: number) {
-  const first = facts.find((timed) => timed.fact.lost !== undefined || timed.at > at);
-  const lost = first && Math.abs(at - first.at) < NOTICE_MS && first.fact.lost;
-  return members.find(({ names }) => lost && names.includes(lost));
 }

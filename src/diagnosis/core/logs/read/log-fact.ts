@@ -55,8 +55,6 @@ export type LogFact =
       readonly type: "follows";
       readonly leader?: string;
       readonly lost?: string;
-      /** The writer's connection to the leader has ended. */
-      readonly isDisconnected?: true;
       /** The writer was told that the leader is shutting down. */
       readonly isShutDown?: true;
       readonly term?: number;
@@ -128,6 +126,8 @@ export type LogFact =
       readonly other: string;
       /** `other` is a server of the writer's cluster, and not just one that asks to join. */
       readonly isClustered?: true;
+      /** The server on `other` has been running all along. */
+      readonly isRunning?: true;
     } & PeerAddress)
   /** The line shows only that the writer exists, and `other` too if that is given. */
   | ({ readonly type: "mentions"; readonly other?: string; readonly address?: string } & Labels)

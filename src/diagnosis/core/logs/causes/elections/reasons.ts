@@ -1,10 +1,11 @@
 /** Explains why each election began, as far as the logs show, and cites the lines. */
-import { during } from "../../../../../core/base/index.ts";
+import { displayText, during, listOf } from "../../../../../core/base/index.ts";
 import { sharedText } from "../../read/records/shared-names.ts";
+import { saidOf } from "../../read/records/wording.ts";
+import { shortened } from "../../read/signs/sign-log.ts";
 import { timeOfDay } from "../../read/log-time.ts";
 import { lacksLines } from "../../read/unread-lines.ts";
 import {
-  AT_ONCE_MS,
   CLOCK_ERROR_MS,
   NOTICE_MS,
   REPEAT_MS,
@@ -18,6 +19,7 @@ import type { ProblemFinding } from "../../../../../core/problems/index.ts";
 import { diagnosisFrom } from "../log-problems.ts";
 import type { ElectionCause, LossContext } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";
+import { placeOf } from "../../history/events.ts";
 import { between, firstFrom, justAfter } from "../../history/fact-index.ts";
 import {
   type CauseKind,
@@ -28,12 +30,14 @@ import {
 } from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
 import { findLeadersBefore, findNewerTerm } from "../../history/lost-leaders.ts";
-import { hasWonAlone } from "../../history/majority.ts";
+import { hasWonAlone, majorityAmong, votersAt } from "../../history/majority.ts";
 import * as causes from "./causes.ts";
 
 const EVIDENCE_LIMIT = 5;
 /** The most facts before an election that are searched. */
 const NEAR_LIMIT = 200;
+const QUOTED_LINES = 2;
+const QUOTE_LIMIT = 160;
 
 /** The causes whose line is the event itself. Others show only in a silence, or afterwards. */
 const LOGGED_AT_ONCE: ReadonlySet<CauseKind> = new Set([
@@ -41,13 +45,12 @@ const LOGGED_AT_ONCE: ReadonlySet<CauseKind> = new Set([
   "newer-term",
   "resigned",
   "shutdown",
-  "slow-apply",
   "transfer",
 ]);
 
 const unknown = (reason: string): Reason => ({ reason, confidence: "unknown", evidence: [] });
-const FOUNDED: Reason = {
-  reason: "It probably started a new cluster.",
+const LONE_WIN: Reason = {
+  reason: "A new member probably led its own one-member cluster before it joined the others.",
   confidence: "probable",
   evidence: [],
   cause: "cluster-started",
@@ -97,16 +100,22 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
     const cause = detectClusterStart(turn, sources) ?? findCause(turn, previous, sources);
     turn.cause = cause;
 
+    const isAtBeginning = !turn.before && (history.facts[0]?.at ?? at) >= at - NOTICED_MS;
+
     // Without a direct cause, look for a problem of the replaced leader or, if nobody won, of the
     // candidates.
-    const reason = cause
-      ? describeCause(cause, election, sources)
-      : previous
-        ? (explainByProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
-        : explainFirst(turn, sources);
+    const reason =
+      cause && !cause.isOnlyTimeout
+        ? describeCause(cause, election, sources)
+        : previous
+          ? (explainByProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
+          : isAtBeginning
+            ? FIRST
+            : UNKNOWN;
 
     const crash = cause?.cause === "stopped" && explainByProblem(crashes, [cause.culprit], at);
-    const found = crash ? { ...reason, ...crash, confidence: reason.confidence } : reason;
+    const known = crash ? { ...reason, ...crash, confidence: reason.confidence } : reason;
+    const found = known === UNKNOWN ? quoteLinesBefore(turn, sources) : known;
 
     // A leader's shutdown that is logged just before the news leaves no room for another cause.
     const followsShutdown = found.cause === "shutdown" && at - (found.loggedAt ?? 0) <= SETTLE_MS;
@@ -116,18 +125,8 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
   });
 
   for (const election of history.elections.filter(isAlone)) {
-    Object.assign(election, explainLoneWin(election, sources));
+    Object.assign(election, LONE_WIN);
   }
-}
-
-function explainLoneWin({ winner, at }: PlainElection, { index }: Sources): Reason {
-  const win = winner && index.find(winner, at, at + RETRY_MS, ({ fact }) => fact.role === "leader");
-  return {
-    reason: "A new member probably led its own one-member cluster before it joined the others.",
-    confidence: "probable",
-    evidence: win ? [win] : [],
-    cause: "cluster-started",
-  };
 }
 
 function explainByProblem(
@@ -169,11 +168,8 @@ function findCause(
   if (fate !== undefined) return fate;
   if (ledOn) return first && causes.candidateCutOff(first, loss);
 
-  const rejoin =
-    detectRejoinMeanwhile(election, before, loss, sources) ??
-    (failed && wasCandidateCutOff(failed, before)
-      ? detectRejoin(failed.election, loss, sources)
-      : detectRejoinAfterRefusal(loss, sources));
+  const wasCutOff = failed && wasCandidateCutOff(failed, before);
+  const rejoin = wasCutOff ? detectRejoin(failed.election, loss, sources) : undefined;
   if (rejoin !== undefined) return rejoin;
 
   // A leader that starts the next election itself was not lost.
@@ -258,8 +254,6 @@ function findCauseOfLoss(
   const isConfirmed = isLossConfirmed(election, leader, sources);
   const cause =
     causes.unreachable(loss, isConfirmed) ??
-    causes.circumstance(loss) ??
-    causes.heartbeatsLost(loss) ??
     detectDisconnect(loss, sources) ??
     detectNewerTerm(before, sources);
   if (cause !== undefined || !isConfirmed) return cause;
@@ -294,11 +288,6 @@ function isCandidacy({ fact }: TimedFact): boolean {
   return fact.role === "candidate" || fact.role === "pre-candidate";
 }
 
-function describeRejoin(leader: LogMember, term?: number): string {
-  const withTerm = term === undefined ? "a higher term" : `term ${term}`;
-  return `rejoined with ${withTerm}, forcing ${leader.name} to step down`;
-}
-
 /**
  * Detects that a member that was cut off rejoined with a higher term, and so deposed the leader.
  */
@@ -314,53 +303,9 @@ function detectRejoin(
   // Several members may have been cut off. The leader's own line says which one sent the term.
   const sender = said.find(({ fact }) => fact.type === "outdated")?.fact.other;
   const member = sender === undefined ? candidates[0] : members.named(sender);
-  const what = describeRejoin(leader, term);
-  if (said.length > 0) return member && causes.causeBy(member, "returned", "stated", what, said);
-
-  // If the leader logged nothing about it, infer the cause only if it starts the next election.
-  if (!member || !index.find(leader, at, at + 1, isCandidacy)) return undefined;
-  const tries = index.own(member, at - NOTICED_MS, at).filter(isCandidacy);
-  return causes.causeBy(member, "returned", "inferred", what, tries);
-}
-
-/**
- * Detects that a member rejoined during the election that it began while it was cut off. Its higher
- * term deposes the leader. Another member then becomes a candidate in that term, and wins.
- */
-function detectRejoinMeanwhile(
-  { candidates: [first], winner, term, at }: PlainElection,
-  before: LogLeadership,
-  loss: LossContext,
-  { history, index, lookup, members }: Sources,
-): ElectionCause | undefined {
-  if (first === undefined || winner === undefined || winner === first) return undefined;
-  const line = findNewerTerm(before, history)?.line;
-  if (line === undefined || line.at < at) return undefined;
-  if (members.named(line.fact.other ?? "") !== first) return undefined;
-  const wonAt = lookup.nextWin(at);
-  const winnerStoodAt = index.find(winner, at, wonAt, isCandidacy)?.at ?? wonAt;
-  if (winnerStoodAt - line.at <= AT_ONCE_MS) return undefined;
-  if (causes.candidateCutOff(first, loss)?.cause !== "lost-contact") return undefined;
-  return causes.causeBy(first, "returned", "stated", describeRejoin(loss.leader, term), [line]);
-}
-
-/** Detects that the leader refused a member its vote, and then learned of its higher term. */
-function detectRejoinAfterRefusal(
-  { leader, from, at, index }: LossContext,
-  { members }: Sources,
-): ElectionCause | undefined {
-  const refusals = new Map<LogMember, TimedFact>();
-  for (const line of index.own(leader, from, at)) {
-    const { fact } = line;
-    if (fact.type === "voted" && !fact.granted) refusals.set(members.named(fact.other), line);
-    if (fact.type !== "outdated" || line.at === at) continue;
-    const culprit = members.named(fact.other);
-    const refusal = refusals.get(culprit);
-    const what = describeRejoin(leader);
-    if (refusal) return causes.causeBy(culprit, "returned", "inferred", what, [refusal, line]);
-  }
-
-  return undefined;
+  const withTerm = term === undefined ? "a higher term" : `term ${term}`;
+  const what = `rejoined with ${withTerm}, forcing ${leader.name} to step down`;
+  return member && causes.causeBy(member, "returned", "stated", what, said);
 }
 
 /**
@@ -375,7 +320,7 @@ function detectNewerTerm(before: LogLeadership, { history }: Sources): ElectionC
   return { cause: "newer-term", what: said.clause, basis: "stated", detail, evidence: [said.line] };
 }
 
-/** Detects that a member logged the loss of its leader, in a line that doesn't name the leader. */
+/** Detects that a member logged the shutdown of its leader, in a line that doesn't name the leader. */
 function detectDisconnect(
   {
     leader,
@@ -387,15 +332,11 @@ function detectDisconnect(
 ): ElectionCause | undefined {
   const until = firstFrom(facts, justAfter(at));
   const near = facts.slice(Math.max(firstFrom(facts, from), until - NEAR_LIMIT), until);
-  const said = near.filter(({ fact }) => fact.isDisconnected);
+  const said = near.filter(({ fact }) => fact.isShutDown);
   const first = said.find(({ owner }) => owner === candidates[0]) ?? said[0];
   if (first === undefined) return undefined;
 
   const lines = said.filter(({ owner }) => owner === first.owner);
-  if (!first.fact.isShutDown) {
-    const what = `${first.owner.name} lost its connection to the leader`;
-    return { cause: "unreachable", what, basis: "hinted", evidence: lines };
-  }
 
   // A leader that shuts down closes its connections soon after, which shows who it was.
   const after = facts.slice(firstFrom(facts, first.at), firstFrom(facts, first.at + NOTICE_MS / 2));
@@ -445,7 +386,12 @@ function detectClusterStart(
   if (owners.size === 1 && !history.areAllMembersKnown && !hasWonAlone(history)) return undefined;
 
   const evidence = recent.flatMap((start) => start.evidence.slice(-1));
-  const what = before ? "A majority of the members restarted" : "The cluster started";
+  const voters = votersAt(history, at);
+  const isMajority = voters.isWhole && majorityAmong(voters, { working: owners.size }) === "yes";
+  const who = isMajority
+    ? "A majority of the members"
+    : listOf([...owners].map(({ name }) => name));
+  const what = before ? `${who} restarted` : "The cluster started";
   return { cause: "cluster-started", what, basis: "stated", evidence };
 }
 
@@ -470,24 +416,26 @@ function describeCause(found: ElectionCause, { at }: PlainElection, sources: Sou
   };
 }
 
-/**
- * The reason for the first election in the logs, if no cause was found. It names the leader that
- * the candidate lost, because no other line may do so.
- */
-function explainFirst({ election, before }: Turn, { history, index }: Sources): Reason {
-  const { at } = election;
-  const [candidate] = election.candidates;
-  if (!before) {
-    if ((history.facts[0]?.at ?? at) >= at - NOTICED_MS) return FIRST;
-    // The node that the others join need not be the first to start.
-    const followsLoneWin = history.leaders.some(({ isAlone, from }) => isAlone && from < at);
-    return followsLoneWin && election.term === 1 ? FOUNDED : UNKNOWN;
-  }
+/** In place of a cause, quotes the last lines about trouble that the first candidate logged. */
+function quoteLinesBefore({ election, before }: Turn, { history }: Sources): Reason {
+  const {
+    at,
+    candidates: [candidate],
+  } = election;
+  const until = firstFrom(history.signs, justAfter(at));
+  const from = firstFrom(history.signs, Math.max(before?.from ?? -Infinity, at - NOTICED_MS));
+  const lines = history.signs
+    .slice(Math.max(from, until - NEAR_LIMIT), until)
+    .filter(
+      ({ by, sign }) =>
+        by === candidate?.name && sign.kind !== "no-majority" && sign.kind !== "leads",
+    )
+    .slice(-QUOTED_LINES);
+  if (lines.length === 0) return UNKNOWN;
 
-  const near = candidate && index.own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
-  const loss = near?.find(({ fact }) => before.leader.names.includes(fact.lost ?? ""));
-  if (loss === undefined || loss.owner === before.leader) return UNKNOWN;
-
-  const reason = `${loss.owner.name} heard no more from ${before.leader.name}. ${UNKNOWN.reason}`;
-  return { ...UNKNOWN, reason, evidence: [loss] };
+  const quotes = lines.map(
+    (line) => `"${displayText(shortened(saidOf(line), QUOTE_LIMIT), 2 * QUOTE_LIMIT)}"`,
+  );
+  const reason = `${UNKNOWN.reason} ${candidate?.name} logged this just before: ${quotes.join(", then ")}.`;
+  return { ...UNKNOWN, reason: sharedText(reason), evidence: lines.map(placeOf) };
 }
