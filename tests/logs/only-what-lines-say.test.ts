@@ -54,12 +54,12 @@ describe("a complaint that a system repeats", () => {
     expect(text).not.toMatch(/Healthy|tolerates/);
   });
 
-  test("rules out health if the log ends just after it, even with a contact", () => {
+  test("is over once the peer answers", () => {
     const answers = manager(
       31.5,
       "Insufficient remaining votes to become leader (rejected by [3])",
     );
-    expect(told(...LEADS, timeout(31), answers)).toContain("These lines end just after a timeout.");
+    expect(told(...LEADS, timeout(31), answers)).toMatch(/^Healthy/);
     expect(told(...LEADS, timeout(31), answers, other(600))).toMatch(/^Healthy/);
   });
 

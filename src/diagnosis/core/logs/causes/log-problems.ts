@@ -10,14 +10,12 @@ import {
 } from "../../../../core/problems/index.ts";
 import type { Lookup } from "../history/lookup.ts";
 import { lastSignOf } from "../history/last-sign.ts";
-import type { FailedLink, LogDiagnosis, LogHistory } from "../history/log-history.ts";
+import type { LogDiagnosis, LogHistory } from "../history/log-history.ts";
 import { votersAt } from "../history/majority.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
 import { isUndated, withoutYear, writeLogTime } from "../read/log-time.ts";
-import { EXIT_MS } from "../read/times.ts";
 import { productBehind } from "../read/products.ts";
 
-const TOO_SOON = "These lines end just after a timeout";
 const DATE = "2026-12-26 ".length;
 /** Matches an address with a port, except wildcard addresses such as `0.0.0.0`. */
 const DIALLABLE = /^(?!0\.|\[::\])(?:[\w.-]+|\[[\da-f:]+\]):\d{2,}$/;
@@ -66,11 +64,7 @@ export function doubtOfContact(lookup: Lookup, all: readonly ProblemFinding[]): 
   const open = all.findLast(
     ({ kind, ended }) => kind === "unreachable" && ended?.latest === Infinity,
   );
-  // A single log that ends just after a timeout can't show yet that the contact lasts.
-  const { links, ends } = lookup.history;
-  const isFresh = ({ isRepeated, fault, ended }: FailedLink): boolean =>
-    isRepeated && fault === "timed out" && ended.earliest > lookup.end - EXIT_MS;
-  if (open === undefined) return ends.size === 1 && links.some(isFresh) ? TOO_SOON : undefined;
+  if (open === undefined) return undefined;
 
   const setup = { ...setupOf(lookup), isUndated: isUndated(open.from) };
   const lines = open.complaints ? complaintsText(open.complaints, setup) : "its last trouble";

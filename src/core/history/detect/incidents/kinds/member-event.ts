@@ -29,7 +29,7 @@ declare module "../incident.ts" {
 const WORDS: Readonly<Record<MemberEventType, readonly [string, string]>> = {
   started: ["started", "was started"],
   restarted: ["restarted", "was started again"],
-  "lost-contact": ["lost contact", "probably had no contact with a majority"],
+  "lost-contact": ["lost contact", "probably lost contact with other members"],
   added: ["added", "joined the cluster"],
   removed: ["removed", "left the cluster"],
 };
