@@ -12,7 +12,7 @@ export const FILE_BYTES = sized({ tiny: 1e6, full: 100e6 });
 export const RUNS = sized({ tiny: 1, short: 1, full: 3 });
 const ELECTIONS = sized({ tiny: 100, full: 50_000 });
 const PODS = sized({ tiny: 10, full: 1_300 });
-const TARGETS = { lnav: ["<", 1], grep: ["≤", 5], electionsMb: ["<", 300] } as const;
+const TARGETS = { lnav: ["<", 1], grep: ["≤", 5], electionsMb: ["<", 285] } as const;
 /** What a person would search for. */
 const WORDS =
   "leader|election|candidate|vote|term|quorum|heartbeat|fdatasync|inactive|lost|panic|fatal";

@@ -55,6 +55,8 @@ export type LogFact =
       readonly type: "follows";
       readonly leader?: string;
       readonly lost?: string;
+      /** The writer's connection to the leader has ended. */
+      readonly isDisconnected?: true;
       /** The writer was told that the leader is shutting down. */
       readonly isShutDown?: true;
       readonly term?: number;

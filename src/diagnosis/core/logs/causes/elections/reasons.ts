@@ -320,7 +320,7 @@ function detectNewerTerm(before: LogLeadership, { history }: Sources): ElectionC
   return { cause: "newer-term", what: said.clause, basis: "stated", detail, evidence: [said.line] };
 }
 
-/** Detects that a member logged the shutdown of its leader, in a line that doesn't name the leader. */
+/** Detects that a member logged the loss of its leader, in a line that doesn't name the leader. */
 function detectDisconnect(
   {
     leader,
@@ -332,11 +332,15 @@ function detectDisconnect(
 ): ElectionCause | undefined {
   const until = firstFrom(facts, justAfter(at));
   const near = facts.slice(Math.max(firstFrom(facts, from), until - NEAR_LIMIT), until);
-  const said = near.filter(({ fact }) => fact.isShutDown);
+  const said = near.filter(({ fact }) => fact.isDisconnected);
   const first = said.find(({ owner }) => owner === candidates[0]) ?? said[0];
   if (first === undefined) return undefined;
 
   const lines = said.filter(({ owner }) => owner === first.owner);
+  if (!first.fact.isShutDown) {
+    const what = `${first.owner.name} lost its connection to the leader`;
+    return { cause: "unreachable", what, basis: "hinted", evidence: lines };
+  }
 
   // A leader that shuts down closes its connections soon after, which shows who it was.
   const after = facts.slice(firstFrom(facts, first.at), firstFrom(facts, first.at + NOTICE_MS / 2));

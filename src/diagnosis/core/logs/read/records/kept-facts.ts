@@ -69,7 +69,7 @@ function blankOf(type: KeptFact["type"]): Partial<Record<keyof KeptFact, unknown
 }
 
   return {
-    type, role: _, other: _, leader: _, lost: _, granted: _, isShutDown: _,
+    type, role: _, other: _, leader: _, lost: _, granted: _, isDisconnected: _, isShutDown: _,
     leads: _, isTally: _, isLate: _, to: _, isLikely: _, address: _, isAddress: _, labels: _,
     name: _, isSole: _,
   };

@@ -122,7 +122,7 @@ const LINES: readonly LinePattern[] = [
     became("follower"),
   ]),
   groupLine(String.raw`(?:\w+ - )?Leader monitor down(?: with (\w+))?`, ([how]) => [
-    { type: "follows", ...(how === "shutdown" && { isShutDown: true }) },
+    { type: "follows", isDisconnected: true, ...(how === "shutdown" && { isShutDown: true }) },
   ]),
   // Register the group, because signs count only in groups that the history knows.
   groupLine("(?:term mismatch|follower did not have|.* unknown peer|terminating with [{r])", () => [

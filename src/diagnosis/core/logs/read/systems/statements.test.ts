@@ -186,8 +186,8 @@ statements(
     => voted r@mq-0 2 false
   ${QUEUE} declining vote to ${MEMBER} for term 2, current term 3 => voted r@mq-0 2 false
   ${QUEUE} granting pre-vote for ${MEMBER} for term 2 previous term 1 =>
-  ${QUEUE} Leader monitor down with noconnection, setting election timeout => follows
-  ${QUEUE} Leader monitor down with shutdown, setting election timeout => follows true
+  ${QUEUE} Leader monitor down with noconnection, setting election timeout => follows true
+  ${QUEUE} Leader monitor down with shutdown, setting election timeout => follows true true
   ${QUEUE} leader saw append_entries_reply from ${MEMBER} for term 3 abdicates term: 2!
     => outdated r@mq-0
   ${QUEUE} leader saw request_vote_rpc from ${MEMBER} for term 3 abdicates term: 2!
