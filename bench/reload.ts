@@ -86,7 +86,7 @@ async function store({ chunks, unsaved, until, url }: Saved & { url: string }): 
 interface Measured {
   readonly mainMs: number;
   readonly cpuMs: number;
-  /** The main thread's time until the rules have been checked, too. */
+  /** The main thread's time until the rules have been checked, and the page is at rest. */
   readonly checkedMs: number;
   /** There are records, and no more came. The exporter sends none. */
   readonly isWhole: boolean;
@@ -115,8 +115,8 @@ async function reload(site: string, session: Saved): Promise<Measured> {
   const cpuMs = chromium.cpuMs() - cpuBefore;
   const records = await page.evaluate(() => window.raftglass.records);
   await page.until(() => !window.raftglass.isChecking);
-  const checkedMs = await readMainMs();
   await sleep(AFTERWARDS_MS);
+  const checkedMs = await readMainMs();
   const isWhole = records > 0 && records === (await page.evaluate(() => window.raftglass.records));
   await page.close();
   await chromium.close();

@@ -92,7 +92,7 @@ for (const translator of BROWSERS) {
     await page.keyboard.press("PageDown");
     await expect(sentence).toContainText("ELECTION TIMER RUNS OUT.");
     await page.keyboard.press("PageDown");
-    await expect(sentence).toContainText("NOBODY WINS TERM 2.");
+    await expect(sentence).toContainText("host-2 IS REFUSED");
     await button(page, "host-3 votes yes").click();
     await expect(sentence).toContainText("host-2 HAS 2 OF 3: A MAJORITY.");
     await page.keyboard.press("Escape");
