@@ -32,7 +32,7 @@ it("shows a write's entry only once its request has landed", () => {
 });
 
 it("gives the lost write a card, and another letter than its rival", () => {
-  expect(lostWriteCards(page.live)).toMatchObject([
+  expect(lostWriteCards(page.live).map((card) => ({ ...card, ...card.words() }))).toMatchObject([
     {
       entry: { index: 11, term: 15 },
       title: "A write was lost",

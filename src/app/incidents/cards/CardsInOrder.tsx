@@ -33,7 +33,8 @@ export function CardsInOrder(props: {
 function LostWrite({ session, card }: { session: Session; card: LostWriteCard }) {
   const { store } = usePage();
   const format = useAppStore(instantFormat);
-  const { entry, at, title, sentence } = card;
+  const { entry, at } = card;
+  const { title, sentence } = card.words();
 
   return (
     <li className="card">

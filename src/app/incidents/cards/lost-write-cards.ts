@@ -3,6 +3,7 @@ import { type Instant, memoizeWeak } from "../../../core/base/index.ts";
 import {
   type EntryId,
   type SettledWrites,
+  type WriteFacts,
   describeLoss,
   describeReplacement,
 } from "../../../core/stream/replicated-log/index.ts";
@@ -16,11 +17,16 @@ export interface LostWriteCard {
   readonly entry: EntryId;
   /** When a copy was overwritten. */
   readonly at: Instant;
+  /** Finding the words takes long, so a card that is only counted has none yet. */
+  readonly words: () => CardWords;
+}
+
+interface CardWords {
   readonly title: string;
   readonly sentence: string;
 }
 
-/** A card keeps its words after the messages behind them have been dropped. */
+/** A card stays after the messages behind them have been dropped. */
 const cardsFor = memoizeWeak(
   (_session: Session) => new WeakMap<SettledWrites, readonly LostWriteCard[]>(),
 );
@@ -36,23 +42,27 @@ export function lostWriteCards(session: Session): readonly LostWriteCard[] {
     .lostWrites()
     .filter(({ at }) => at >= from)
     .flatMap((lost) => {
-      const card = kept.get(lost) ?? wordCard(session, lost);
+      const card = kept.get(lost) ?? createCard(session, lost);
       kept.set(lost, card);
       return card;
     });
 }
 
 /** Nobody misses a leader's no-op, so that alone gets no card. */
-function wordCard(session: Session, lost: SettledWrites): readonly LostWriteCard[] {
-  const history = replicatedLogOf(session);
-  const facts = history.write(lost);
-  const names = findWritesToName(history, lost);
+function createCard(session: Session, lost: SettledWrites): readonly LostWriteCard[] {
+  const facts = replicatedLogOf(session).write(lost);
   if (facts === undefined || (lost.index === lost.last && facts.kind === "no-op")) return [];
 
-  const { title, sentence: loss } = describeLoss(lost, names);
+  const { index, term, at } = lost;
+  const wordsOf = memoizeWeak((known: WriteFacts) => wordCard(session, lost, known));
+  return [{ entry: { index, term }, at, words: () => wordsOf(facts) }];
+}
+
+function wordCard(session: Session, lost: SettledWrites, facts: WriteFacts): CardWords {
+  const history = replicatedLogOf(session);
+  const { title, sentence: loss } = describeLoss(lost, findWritesToName(history, lost));
   const rival = facts.lost && history.write(facts.lost.to);
   const nameOf = memberNames(session, session.journal.observer.cluster);
   const sentence = `${loss} ${describeReplacement(lost, facts, rival, nameOf)}`;
-  const { index, term, at } = lost;
-  return [{ entry: { index, term }, at, title, sentence: sentence.trim() }];
+  return { title, sentence: sentence.trim() };
 }
