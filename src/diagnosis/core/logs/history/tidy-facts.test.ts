@@ -17,7 +17,7 @@ const RESTART: readonly Step[] = [
 
 function tidy(steps: readonly Step[], habits: Habits = {}): string {
   const { facts, members } = createSources(steps);
-  const tidied = tidyFacts(facts, members, habits);
+  const tidied = tidyFacts(facts, members, habits, new Map());
   return tidied.map(({ at, fact }) => `${secondOf(at)} ${fact.type}`).join(", ");
 }
 
