@@ -78,7 +78,7 @@ async function expectLiveAndSlow(raftglass: Raftglass): Promise<void> {
   }
 }
 
-test("a real cluster", async ({ page, raftglass, exporter }) => {
+test("a real cluster", async ({ page, clock, raftglass, exporter }) => {
   const [, ...lines] = readFileSync(PFSD, "utf8").trim().split("\n");
   exporter.greeting = lines.flatMap((line) => {
     const [delay, kind, wire] = JSON.parse(line) as [number, string, string];
@@ -86,7 +86,9 @@ test("a real cluster", async ({ page, raftglass, exporter }) => {
   });
 
   await raftglass.open(exporter.address);
-  await expect(raftglass.summary).toContainText("lost");
+  await expect(raftglass.summary).toContainText("entry 14");
+  // Nothing more is sent, so on a slow machine the connection would soon count as broken.
+  await clock.stop();
   await expectLiveAndSlow(raftglass);
 
   await chooseView(page, "Log");
