@@ -7,7 +7,7 @@ import { callEtcd } from "../support/bridge/call-etcd.ts";
 import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
 import { openEtcdCluster } from "../../server/real-etcd/etcd-cluster.ts";
 import { transactionOf } from "../../server/real-etcd/serial-numbers.ts";
-import { START } from "../../src/core/base/index.ts";
+import { type Instant, instant } from "../../src/core/base/index.ts";
 import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import { cutOff, etcdctl } from "./support/demo-cluster.ts";
@@ -28,6 +28,21 @@ async function openCluster(onMessage: (message: Message) => void = () => {}) {
   return opened.value;
 }
 
+/** Opens a cluster, and judges its stream from then on, since "healthy" needs its replies. */
+async function watchCluster() {
+  const messages: Message[] = [];
+  const lines: { type: "frame"; at: Instant; text: string }[] = [];
+  const add = (message: Message): void => {
+    messages.push(message);
+    lines.push({ type: "frame", at: instant(performance.now()), text: encode(message) });
+  };
+
+  const cluster = await openCluster(add);
+  lines.length = 0;
+  add(cluster.state());
+  return { cluster, messages, verdict: () => verdictAt(lines) };
+}
+
 it("doubts the cluster while a restarted member runs and serves no clients", async () => {
   const cluster = await openCluster();
   const member = cluster.members[0]!;
@@ -41,14 +56,12 @@ it("doubts the cluster while a restarted member runs and serves no clients", asy
 });
 
 it("tells etcd's quota alarm, and a removed leader, as what they are", async () => {
-  const messages: Message[] = [];
-  const cluster = await openCluster((message) => messages.push(message));
+  const { cluster, messages, verdict } = await watchCluster();
   const leader = cluster.leader!;
 
   // etcdctl can't raise an alarm. This is an AlarmRequest: ACTIVATE, the member's id, NOSPACE.
   const id = BigInt(`0x${leader.uuid}`).toString();
   const alarm = new protobuf.Writer().uint32(8).int32(1).uint32(16).uint64(id).uint32(24).int32(1);
-  const verdict = () => verdictAt([{ type: "frame", at: START, text: encode(cluster.state()) }]);
 
   await callEtcd(leader.place.clientUrl, "Maintenance/Alarm", Buffer.from(alarm.finish()), 30_000);
   await expect.poll(() => verdict()?.sentence).toContain("the database is over its quota");
@@ -72,12 +85,11 @@ it("tells etcd's quota alarm, and a removed leader, as what they are", async () 
 });
 
 it("calls no cluster healthy with a member that it can't see, until that is removed", async () => {
-  const cluster = await openCluster();
+  const { cluster, verdict } = await watchCluster();
   const endpoints = `--endpoints=${cluster.members[0]!.place.clientUrl}`;
   const env = { ...process.env, ETCDCTL_API: "3" };
   const member = (...words: readonly string[]) =>
     promisify(execFile)("etcdctl", [endpoints, "member", ...words], { env });
-  const verdict = () => verdictAt([{ type: "frame", at: START, text: encode(cluster.state()) }]);
   const ends = () => cluster.state().nodes.flatMap(({ raft }) => raft?.lastLogIndex ?? []);
 
   // etcd refuses a change until its members have been connected for 5 s.
