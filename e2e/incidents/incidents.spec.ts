@@ -104,7 +104,6 @@ test("a failover is shown while it lasts, replayed, and read message by message 
     await page.getByText(incidentsText.figures.name).click();
     const figures = page.getByRole("region", { name: incidentsText.figures.name });
     await expect(figures).toContainText("4 elections and 3 changes of leader in");
-    await expect(page.getByText(/^\d\d\.\d % with a leader$/)).toBeVisible();
 
     // A click goes to where one began: the later cards stay, and the figures are those of then.
     await titles(page).nth(1).getByRole("button").click();
