@@ -33,6 +33,27 @@ async function choose(page: Page, name: string): Promise<void> {
   await expect(button).toHaveAttribute("aria-pressed", "true");
 }
 
+test("the preview keeps up with a title that changes without a pause", async ({ page, plain }) => {
+  await sample(page, plain);
+  const panel = await share(page);
+  const preview = panel.getByRole("img", { name: shareText.preview }).locator("canvas");
+  const picture = () => preview.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+
+  await panel.getByRole("textbox", { name: shareText.name }).evaluate((input: HTMLInputElement) => {
+    let count = 0;
+    setInterval(() => {
+      count += 1;
+      input.setRangeText(`Title ${count}`, 0, input.value.length);
+      input.dispatchEvent(new Event("input", { bubbles: true }));
+    }, 20);
+  });
+
+  for (let change = 0; change < 2; change += 1) {
+    const before = await picture();
+    await expect.poll(picture).not.toBe(before);
+  }
+});
+
 test("an image shows the cluster with title, time of day and source below", async ({
   page,
   plain,

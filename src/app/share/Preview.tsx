@@ -1,5 +1,5 @@
 /** A preview of the image as it will be saved, with its caption. */
-import { useEffect, useMemo, useRef } from "react";
+import { useCallback, useEffect, useEffectEvent, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { onCanvasReset } from "../browser/index.ts";
 import { shareText } from "./export.text.ts";
@@ -25,36 +25,42 @@ export function Preview({ shared }: { shared: ShareInput }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { store, imageState, composer, title, theme, keepsTexts } = shared;
   const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
+  const drawnAt = useRef<unknown>(undefined);
+
+  const draw = useCallback((): void => {
+    const kind = hasSequence ? "sequence" : "graph";
+    const image = { store, imageState, composer, title, theme, keepsTexts };
+    const { session, slowMotion } = stateOfImage(image, kind);
+    const at = slowMotion ?? session?.playheadTime();
+    if (canvas.current === null || at === drawnAt.current) return;
+
+    drawnAt.current = at;
+    void drawImage(canvas.current, kind, image, RATIO).catch(() => {
+      drawnAt.current = undefined;
+    });
+  }, [store, imageState, composer, title, theme, keepsTexts, hasSequence]);
 
   useEffect(() => {
-    let drawnAt: unknown;
-    const draw = (): void => {
-      const kind = hasSequence ? "sequence" : "graph";
-      const image = { store, imageState, composer, title, theme, keepsTexts };
-      const { session, slowMotion } = stateOfImage(image, kind);
-      const at = slowMotion ?? session?.playheadTime();
-      if (canvas.current === null || at === drawnAt) return;
-      drawnAt = at;
-      void drawImage(canvas.current, kind, image, RATIO).catch(() => {
-        drawnAt = undefined;
-      });
-    };
+    drawnAt.current = undefined;
+    const timer = window.setTimeout(draw, FIRST_MS);
+    return () => window.clearTimeout(timer);
+  }, [draw]);
 
-    const first = window.setTimeout(draw, FIRST_MS);
-    const next = window.setInterval(draw, EVERY_MS);
-
+  // This timer outlives each change, so that a steady run of changes can't keep the preview blank.
+  const drawLatest = useEffectEvent(draw);
+  useEffect(() => {
     const redraw = (): void => {
-      drawnAt = undefined;
-      draw();
+      drawnAt.current = undefined;
+      drawLatest();
     };
 
+    const timer = window.setInterval(drawLatest, EVERY_MS);
     const stopListening = canvas.current && onCanvasReset(canvas.current, redraw);
     return () => {
       stopListening?.();
-      window.clearTimeout(first);
-      window.clearInterval(next);
+      window.clearInterval(timer);
     };
-  }, [store, imageState, composer, title, theme, keepsTexts, hasSequence]);
+  }, []);
 
   return (
     <div className="share-preview" role="img" aria-label={shareText.preview}>
