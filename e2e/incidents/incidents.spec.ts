@@ -113,6 +113,19 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   });
 });
 
+test("a recording's figures begin with its share of time with a leader", async ({
+  page,
+  plain,
+}) => {
+  await plain.openRecording();
+  await plain.tab(pageText.panels.titles.incidents);
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await playButton(page).press("End");
+
+  // Its four outages take 31.1 of its 74.4 s.
+  await expect(page.getByText(incidentsText.figures.ledSoFar("58.2"))).toBeVisible();
+});
+
 test("keys walk through the cards, and the focus stays when one opens or closes", async ({
   page,
   raftglass,
