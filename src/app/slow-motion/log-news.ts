@@ -59,7 +59,8 @@ export function findLastWrite(session: Session, now: Instant): LogNews | undefin
   const { last, term } = burst;
   const isAfterNoOp = last > burst.index && nameIn(history.logsAt(now), burst)?.kind === "no-op";
   const writes = { ...burst, index: burst.index + Number(isAfterNoOp) };
-  const [first, newest] = [writes.index, last].map((index) => history.write({ index, term }));
+  const first = history.write({ index: writes.index, term });
+  const newest = history.write({ index: last, term });
   if (!isSeenWrite(first) || !isSeenWrite(newest)) return undefined;
 
   const nameOf = memberNames(session, session.journal.observer.cluster);
