@@ -110,7 +110,8 @@ export function refusalNote(text: string, { theme, color, size }: Ink): Plate {
       [0, color],
       [2, PALETTES[theme].surface],
     ] as const) {
-      const [across, down] = [width - 2 * inset, height - 2 * inset];
+      const across = width - 2 * inset;
+      const down = height - 2 * inset;
       pen.rect({ x: -across / 2, y: -down / 2, width: across, height: down }, ground, 1, 8 - inset);
     }
     for (const [n, line] of lines.entries()) {
