@@ -9,6 +9,7 @@
  * Writes are stops only while the logs are drawn as cells, which those of a busy cluster are not.
  */
 import type { Instant } from "../../core/base/index.ts";
+import { BURST_PAUSE_MS } from "../../core/history/detect/replicated-log/index.ts";
 import { type Election, wasWatched } from "../../core/history/explain/index.ts";
 import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import type { EntryId, TermRun, WriteFacts } from "../../core/stream/replicated-log/index.ts";
@@ -21,8 +22,6 @@ export type Stop =
   | { readonly type: "election"; readonly at: Instant; readonly election: Election }
   | { readonly type: "write" | "lost write"; readonly at: Instant; readonly entry: EntryId };
 
-/** A write that comes within this time of the one before continues a burst. */
-const BURST_MS = 3_000;
 /** A write is looked for among this many entries, since a no-op or a new member may come first. */
 const TRIED_ENTRIES = 4;
 
@@ -68,7 +67,7 @@ export class StopFinder {
     this.#commitIndex = view.committed.at(-1)?.last ?? before;
     if (this.#commitIndex <= before) return [];
 
-    const isInBurst = now - this.#lastWriteAt < BURST_MS;
+    const isInBurst = now - this.#lastWriteAt < BURST_PAUSE_MS;
     const write = isInBurst
       ? undefined
       : view.committed.map((run) => findWrite(session, run, before + 1)).find(Boolean);

@@ -5,7 +5,7 @@ import type { SettledWrites } from "../../../stream/replicated-log/index.ts";
 import type { RebuiltLogs } from "./rebuild-logs.ts";
 
 /** Writes that follow each other within this time are one burst. */
-const BURST_PAUSE_MS = 3_000;
+export const BURST_PAUSE_MS = 3_000;
 /** Writes that go on for longer are the cluster's usual load. */
 const LONGEST_MS = 5_000;
 
