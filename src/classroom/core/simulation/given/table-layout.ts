@@ -29,7 +29,9 @@ const INDEX_LABEL = /^(?:(?:log )?(?:index|indexes|indices|idx)|#)$/i;
 /** A name has a letter or a colon, or is an IP address. */
 const NAME = /\p{L}|:$|^(?:\d+\.){3}\d+$/u;
 const NAMES_LABEL = /^(?:server|node|name)s?$/i;
-const LOG_LABEL = /^(?:logs?|terms|entries)$/i;
+const LOG_LABEL = /^(?:(?:logs?|terms|entries)\W*)+$/i;
+/** A leader is often named unlike its followers, as in "L, F1, F2". */
+const LEADER = /lead|^L$/i;
 /** State that is written like a log, as in "Current term: 3". */
 const STATE_LABEL = /term\b|commit|\bvote(?!r)|index/i;
 /** Titles that read like a name and a term, as in "Figure 7". */
@@ -271,7 +273,7 @@ function withoutStrayColumn(layout: TableLayout): Result<TableLayout, string> {
     ({ name }) =>
       name === "" ||
       STATE_LABEL.test(name) ||
-      (apart.length < servers.length && !/lead/i.test(name)),
+      (apart.length < servers.length && !LEADER.test(name)),
   );
   if (stray === undefined) return ok(layout);
   return fail(

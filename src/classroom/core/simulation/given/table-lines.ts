@@ -22,10 +22,12 @@ const NO_CONTENT = /^(?:[\s,;|"]*|[\s|:+=-]*[-=]{2}[\s|:+=-]*|```.*|sep=.)$/;
 /** Markdown's shortest rule, `|-|-|`. Further down, such a row is an empty log. */
 const SHORT_RULE = /^[\s|:-]+$/;
 const LIST_MARK = /^ *(?:[-*•]|\d+\.) +(?=\p{L})/u;
+/** A line's only brackets, around a whole log. */
+const LOG_IN_BRACKETS = /^([^[]*)(?<!\w)\[([\d\s,;|]*)\](?!.*\[)/;
 const NAME_AND_REST = /^([^\t|;"]+(?::(?=\s|$)| =)|[^\t|;",:]+:)(.*)$/;
 
 export function tableLinesIn(table: string): readonly TableLine[] {
-  const texts = table.split(/\r\n?|\n/).map(plainText);
+  const texts = withoutIndentTabs(table.split(/\r\n?|\n/)).map(plainText);
   const belowHeading = texts.findIndex((text) => text.includes("|")) + 1;
   const isRule = (text: string, at: number): boolean =>
     at === belowHeading && text.includes("|") && SHORT_RULE.test(text);
@@ -34,6 +36,12 @@ export function tableLinesIn(table: string): readonly TableLine[] {
     NO_CONTENT.test(text) || isRule(text, at) ? [] : [{ line: at + 1, text, ...cut(text) }],
   );
   return withoutMargin(lines);
+}
+
+/** Unless a tab stands between two cells somewhere, tabs at a line's beginning only indent it. */
+function withoutIndentTabs(lines: readonly string[]): readonly string[] {
+  if (lines.some((line) => line.trim().includes("\t"))) return lines;
+  return lines.map((line) => line.replace(/^\s+/, (indent) => indent.replaceAll("\t", "    ")));
 }
 
 /**
@@ -45,6 +53,7 @@ function plainText(line: string): string {
     .normalize("NFKC")
     .replace(/[\ufeff\u200b]|\*\*|(?<!`)`(?!`)/g, "")
     .replace(LIST_MARK, "")
+    .replace(LOG_IN_BRACKETS, (_, before, log: string) => `${before}${log.trim() || "-"}`)
     .replace(/^(\W*(?<!\()leader) (for term \d+)/i, "$1 ($2)")
     .replace(/(?<!\()leader for term \d+/i, "($&)")
     .replace(REMARK, (remark) => remark.replace(/, */g, ")("));
@@ -60,13 +69,11 @@ function cut(text: string): Pick<TableLine, "cells" | "isSeparated"> {
 
 /** Cuts at one kind of separator only, so that pairs such as "1,1 2,2" don't pass for terms. */
 export function cutAtSeparator(text: string): Pick<TableLine, "cells" | "isSeparated"> {
-  const inner = text.replace(/^ *\[([^[\]]*)\] *$/, "$1");
-  const separator = SEPARATORS.find((sign) => inner.includes(sign));
-  if (separator === undefined) return { cells: inner.match(WORD) ?? [], isSeparated: false };
+  const separator = SEPARATORS.find((sign) => text.includes(sign));
+  if (separator === undefined) return { cells: text.match(WORD) ?? [], isSeparated: false };
 
-  const cells =
-    separator === "|" ? inner.replace(/^ *\|/, "").split("|") : cellsIn(inner, separator);
-  return { cells: (cells ?? [inner]).map((cell) => cell.trim()), isSeparated: true };
+  const cells = separator === "|" ? text.replace(/^ *\|/, "").split("|") : cellsIn(text, separator);
+  return { cells: (cells ?? [text]).map((cell) => cell.trim()), isSeparated: true };
 }
 
 /** Removes the empty columns to the left of a spreadsheet's table, and empty cells to its right. */
