@@ -80,6 +80,20 @@ test("a student sees an answer only after choosing, and keeps choice and verdict
   await goOnTo(page, "Last");
 });
 
+test("on a projector, a clicker passes the questions of a students' link", async ({ plain }) => {
+  const { page } = plain;
+  await plain.visit(`#run=${FOR_STUDENTS}`);
+  await expect(said(page, "First")).toBeVisible();
+  await goOnTo(page, "Second");
+  await goOnTo(page, "Third");
+  await expect(button(page, captionText.choose)).toBeDisabled();
+
+  await page.keyboard.press("p");
+  await expect(button(page, lessonText.onward.asking)).toBeEnabled();
+  await page.keyboard.press("PageDown");
+  await expect(said(page, "It won.")).toBeVisible();
+});
+
 test("an unfinished question is named, and waits through More and a reload", async ({ plain }) => {
   const { page } = plain;
   await plain.visit(`#run=${SETUP},5000000e`);

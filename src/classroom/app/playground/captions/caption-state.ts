@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import type { Caption, Microseconds } from "../../../core/simulation/index.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
+import { isProjected } from "../../../../app/ui/projector.ts";
 import type { AppState } from "../../../../app/store/index.ts";
 import { isStudentsView, simulationOf } from "../../simulation-view.ts";
 import { simulatedTimeOf } from "../../simulation/index.ts";
@@ -63,11 +64,14 @@ export function stopOf(
   return stop && stop.caption.at === state.triedAt ? { ...stop, state: "reading" } : stop;
 }
 
-/** Whether the question in view waits for a student's choice, before which no answer is shown. */
+/**
+ * Whether the question in view waits for a student's choice, before which no answer is shown. A
+ * projector and the operator's view never wait, because a presenter's clicker can't choose.
+ */
 export function mustChoose(appState: AppState, state = useCaptionState.getState()): boolean {
   const stop = stopOf(appState, state);
   const isOpen = stop?.state === "asking" && state.chosen[stop.caption.at] === undefined;
-  return isOpen && isStudentsView(appState);
+  return isOpen && isStudentsView(appState) && !appState.isOperatorView && !isProjected();
 }
 
 /** The title that the teacher gave the run, or "" if there is none. */
