@@ -79,6 +79,20 @@ test("a double click checks an answer once, and goes on by one step", async ({ p
   await expect(page).toHaveURL(/election\/votes$/);
 });
 
+test("both clicks of a double click on Back count", async ({ page, server }) => {
+  const back = button(page, lessonText.back);
+  const after = async (press: () => Promise<void>): Promise<string> => {
+    await page.goto("about:blank");
+    await openQuestion(page, server.page, "election/return");
+    await press();
+    await expect(main(page)).toHaveAttribute("aria-busy", "false");
+    return page.url();
+  };
+
+  const twoBack = await after(() => back.click().then(() => back.click()));
+  expect(await after(() => back.dblclick())).toBe(twoBack);
+});
+
 test("going back changes no score, but a lesson can be started afresh", async ({
   page,
   server,

@@ -7,6 +7,7 @@ import type { CheckReport } from "../../core/check/index.ts";
 import { type MessageEvidence, evidenceText } from "../../../core/history/detect/violation.ts";
 import { type TestRun, failedStepOf } from "../../core/own-raft/index.ts";
 import { testMarkOf } from "../../core/printed/index.ts";
+import { STEPPER } from "../../../app/browser/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
 import { Dialog } from "../../../app/ui/Dialog.tsx";
 import { useActions } from "../../../app/ui/page/index.ts";
@@ -36,7 +37,7 @@ export function RunFindings(props: {
               {text.place(finding.level === "wrong", chosen + 1, length)}
             </b>
             {finding.section && finding.kind !== "stalled" && ` · ${text.paper(finding.section)}`}
-            <Button className="as-link" onClick={() => props.onFinding(1)}>
+            <Button className="as-link" onClick={() => props.onFinding(1)} {...STEPPER}>
               {length > 1 ? text.next : text.show}
             </Button>
           </p>

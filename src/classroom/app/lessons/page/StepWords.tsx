@@ -1,7 +1,7 @@
 /** The text column of a step: its paragraphs so far, its question, and the navigation buttons. */
 import { useId, useLayoutEffect, useRef } from "react";
 import type { Question } from "../../../core/simulation/index.ts";
-import { readAddress } from "../../../../app/browser/index.ts";
+import { STEPPER, readAddress } from "../../../../app/browser/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import { type StepInLesson, figurePartOf, navigationOf } from "../lesson-plans.ts";
@@ -57,7 +57,12 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: b
       </div>
       <footer className="lesson-go">
         <span className="lesson-count">{lessonText.stepOf(way.number, way.steps.length)}</span>
-        <Button className="button lesson-back" aria-label={lessonText.back} onClick={open.goBack}>
+        <Button
+          className="button lesson-back"
+          aria-label={lessonText.back}
+          onClick={open.goBack}
+          {...STEPPER}
+        >
           ← <span>{lessonText.back}</span>
         </Button>
         <PlayButton open={open} />

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from "react";
 import { since } from "../../../../core/base/index.ts";
 import { inMilliseconds } from "../../../core/simulation/index.ts";
+import { STEPPER } from "../../../../app/browser/index.ts";
 import { Button, IconButton, Select } from "../../../../app/ui/controls/index.ts";
 import { formatInstant, usePage } from "../../../../app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
@@ -59,7 +60,11 @@ export function ChosenMessage() {
       <div className="line">
         <h2 aria-live="polite">{message ? messageTitle(message.body, name) : text.title}</h2>
         {state.inFlight.some(({ id }) => id !== chosen) && (
-          <Button className="button quiet" onClick={() => inspectMessage(store.getState())}>
+          <Button
+            className="button quiet"
+            onClick={() => inspectMessage(store.getState())}
+            {...STEPPER}
+          >
             {text.next}
           </Button>
         )}
