@@ -70,7 +70,6 @@ test("keys act on the live cluster only while it is on the screen", async ({ pag
 });
 
 test("a double click is one press", async ({ page }) => {
-  await button("Write").dblclick();
   await button("More").dblclick();
   await page.getByRole("menuitem", { name: "node-3" }).dblclick();
   await expect(button("Deselect")).toContainText("node-3");
@@ -89,11 +88,11 @@ test("a double click is one press", async ({ page }) => {
   }
 
   await button("Deselect").click();
-  await expectOnlyPosted(page, "write", "cut-off", "crash");
+  await expectOnlyPosted(page, "cut-off", "crash");
 
-  await test.step("whoever goes on clicking the same button means it", async () => {
+  await test.step("quick clicks on Write fill the log", async () => {
     await button("Write").click({ clickCount: 3 });
-    await expectOnlyPosted(page, "write", "write");
+    await expectOnlyPosted(page, "write", "write", "write");
   });
 
   await test.step("a link stays selected", async () => {
@@ -101,5 +100,15 @@ test("a double click is one press", async ({ page }) => {
     const to = await stage.raftglass.pointOf("node-5");
     await page.mouse.dblclick((from.x + to.x) / 2, (from.y + to.y) / 2);
     await expect(button("Deselect")).toContainText("node-4 ⇄ node-5");
+  });
+});
+
+test.describe("after the second click", () => {
+  // The demo refuses to crash a leader while it has none.
+  test.use({ expected: /status of 409/ });
+
+  test("whoever goes on clicking the same button means it", async ({ page }) => {
+    await button("Crash the leader").click({ clickCount: 3 });
+    await expectOnlyPosted(page, "crash", "crash");
   });
 });

@@ -5,7 +5,7 @@
 const CONTROLS =
   "button, a[href], summary, [role^=menuitem], [type=checkbox], label:has([type=checkbox])";
 
-/** Props for a button that steps or zooms. Each of its clicks counts, however fast they come. */
+/** Props for a button that steps, zooms or writes. Each of its clicks counts, however fast they come. */
 export const STEPPER = { "data-stepper": "" };
 
 interface Press {

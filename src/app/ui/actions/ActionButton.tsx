@@ -1,6 +1,7 @@
 /** A button that acts on a simulated cluster. The demo and the playground share its look. */
 import type { ComponentProps, ReactNode } from "react";
 import { crossPath } from "../../../core/picture/theme/index.ts";
+import { STEPPER } from "../../browser/index.ts";
 import { Button } from "../controls/index.ts";
 import { ServerIcon } from "../log-grid/index.ts";
 import "./action-button.css";
@@ -35,7 +36,12 @@ interface ActionButtonProps extends ComponentProps<typeof Button> {
 export function ActionButton(props: ActionButtonProps) {
   const { action, shortcut, className = "", children, ...more } = props;
   return (
-    <Button {...more} className={`button action-button ${className}`} aria-keyshortcuts={shortcut}>
+    <Button
+      {...more}
+      {...(action === "write" && STEPPER)}
+      className={`button action-button ${className}`}
+      aria-keyshortcuts={shortcut}
+    >
       {SIGNS[action]}
       {children}
       <kbd translate="no" aria-hidden="true">
