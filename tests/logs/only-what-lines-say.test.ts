@@ -8,6 +8,7 @@ import {
   type LogLines,
   historyOfLines,
   readLines,
+  sampleLogs,
   terminalTextOf,
 } from "../support/server/log-samples.ts";
 
@@ -219,5 +220,17 @@ describe("NATS", () => {
     expect(text).toContain(
       "one election is logged from two sides, so 2 lines without a writer's name were not read",
     );
+  });
+});
+
+describe("real Consul servers", () => {
+  const text = textOf(sampleLogs("outages/consul-1.7.3"));
+
+  test("a server is back once it has started, though a follower's call to it failed before", () => {
+    expect(text).toContain("was shut down at 03:59:44. It was back at 04:00:06.");
+  });
+
+  test("the line with which a thawed leader steps down is cited once", () => {
+    expect(text).toContain("s3 probably had no contact with a majority. s3.log.gz:119 03:59:44");
   });
 });

@@ -563,6 +563,13 @@ describe("real servers", () => {
     expect(answerAt(KILLED["3.13"], "14:54:35").state).toBe("healthy");
   });
 
+  test.each(["1", "2"])("a partition is still told after node %s has restarted", (node) => {
+    const { problems } = answerAt(KILLED["3.13"], "24", node);
+    expect(problems.map(({ sentence }) => sentence).join("\n")).toContain(
+      `r3@localhost was unreachable from r${node}@localhost from 14:54:02 to 14:54:26`,
+    );
+  });
+
   test.each(["13", "23"])("a node that only a cut-off one has lost is not out: %s", (nodes) => {
     const answer = answerAt(KILLED["3.13"], "14:54:20", nodes);
     expect(answer.blamed).toEqual(["r3@localhost"]);

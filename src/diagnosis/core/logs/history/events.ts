@@ -137,7 +137,9 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
     if (until === Infinity) return [];
     const [gaveUp] = index.events(member, "lost-majority", from, from);
     if (gaveUp === undefined && !(isSeen && wasLeftOut(member, from, until))) return [];
-    const lines = [gaveUp ?? index.next(member, from), index.next(member, until)];
+    // A leader that thaws steps down and follows in one moment, which is one line.
+    const end = until > from ? index.next(member, until) : undefined;
+    const lines = [gaveUp ?? index.next(member, from), end];
     // Some systems don't log whom they follow, so nothing shows when the member was back.
     const isReplaced =
       (leaders[firstLeadershipFrom(leaders, until) - 1]?.leader ?? member) !== member;

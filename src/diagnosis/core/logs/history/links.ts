@@ -307,6 +307,11 @@ function findContact(complaint: TimedSign, peer: string, lookup: Lookup): number
     if (habits.complainsEveryMs !== undefined) contacts.push(next(`follower ${peer}`));
   }
 
+  // A connection that closed before a restart says nothing about the new process.
+  if (sign.fault === "closed" && habits.complainsEveryMs !== undefined) {
+    contacts.push(lookup.next(`follower ${peer}`, next(`start ${peer}`) - 1));
+  }
+
   if (lookup.isMember(peer)) {
     contacts.push(next(`absent ${peer}`), next(`absent ${by}`));
   } else if (!habits.connectsNodes) {
@@ -326,7 +331,11 @@ function findContact(complaint: TimedSign, peer: string, lookup: Lookup): number
   }
 
   const contactAt = Math.min(...contacts);
-  return contactAt < Infinity ? contactAt : findOpenPort(complaint, peer, lookup);
+  if (contactAt === Infinity) return findOpenPort(complaint, peer, lookup);
+
+  // An Erlang node that has restarted since a peer connected hears only later that it serves.
+  const linkedAt = next(`links ${peer}`);
+  return lookup.next(`start ${by}`, linkedAt) <= contactAt ? linkedAt : contactAt;
 }
 
 /** When any member reached a peer that had refused connections, if no complaint follows that. */
