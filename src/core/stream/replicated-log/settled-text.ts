@@ -45,7 +45,10 @@ export function commitMs({
   committed,
 }: WriteFacts): number | undefined {
   if (!sent || !majority?.call || committed?.withEntry) return undefined;
-  const [began, sentAt, done] = [request ?? sent, sent, majority].map(({ ts }) => ts);
+
+  const began = (request ?? sent).ts;
+  const sentAt = sent.ts;
+  const done = majority.ts;
   if (began === undefined || sentAt === undefined || done === undefined) return undefined;
   return began <= sentAt && sentAt <= done ? Math.round(done - began) : undefined;
 }
