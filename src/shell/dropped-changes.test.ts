@@ -34,6 +34,18 @@ describe("after a reconnection", () => {
     expect(script.cards()[0]).toMatch(/what happened is not known\.$/);
   });
 
+  it("it lets nobody leave whom a restarted daemon adds again after its first list", () => {
+    const script = calmStream({ current: "birch" }).isAway(30_000, 34_000);
+    script.lists(34_001, [], ["birch"]);
+    for (const uuid of ["ash", "cedar", "douglas"]) {
+      script.adds(34_050, { type: "nodechange", action: "add", node: { uuid, state: "" } });
+    }
+    expect(script.cards()[0]).toContain("Meanwhile elm left the cluster.");
+
+    script.adds(36_000, { type: "nodechange", action: "add", node: { uuid: "elm", state: "" } });
+    expect(script.cards().join()).not.toContain("left the cluster");
+  });
+
   it("the sentence says the same, until that is old news", () => {
     const { environment, beat, send, seen } = watchExporter();
     beat(5);

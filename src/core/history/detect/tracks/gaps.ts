@@ -1,5 +1,6 @@
 /** The times without a connection. */
 import type { Instant } from "../../../base/index.ts";
+import { REACTION_MS } from "../../../stream/protocol/index.ts";
 import type { ClusterUpdate, GapChanges, Incident } from "../incidents/index.ts";
 
 /** Incidents go on through a gap up to this long, if the cluster is the same on both sides. */
@@ -40,8 +41,11 @@ export class Gaps {
 
   /** Notes in the last gap whether the new connection shows the cluster as it was, or what differs. */
   compare(update: ClusterUpdate): void {
+    if (this.#open !== undefined) return;
+    this.#withdrawDepartures(update);
+
     const comparison = this.#comparison;
-    if (comparison === undefined || this.#open !== undefined) return;
+    if (comparison === undefined) return;
     comparison.add(update);
 
     // A change of a member that has been reported since is no longer the gap's.
@@ -53,6 +57,18 @@ export class Gaps {
     const { isUnchanged } = comparison;
     if (isUnchanged) this.#amendLast({ isUnchanged });
     if (isUnchanged || !isFirstReport) this.#comparison = undefined;
+  }
+
+  /** A daemon that has restarted may list its peers only as it finds them again. They never left. */
+  #withdrawDepartures({ at, members }: ClusterUpdate): void {
+    const last = this.#ended.at(-1);
+    if (last?.changes === undefined || at - (last.end ?? at) > REACTION_MS) return;
+
+    const { changes, ...gap } = last;
+    const left = changes.left.filter(({ uuid }) => members.get(uuid)?.isDescribed !== true);
+    const isSame = changes.leader === undefined && changes.joined.length + left.length === 0;
+    this.#ended.pop();
+    this.#ended.push(isSame ? gap : { ...gap, changes: { ...changes, left } });
   }
 
   #amendLast(fields: Pick<Gap, "changes" | "isUnchanged">): void {
