@@ -14,7 +14,7 @@ import {
   isUnreachable,
   seesOnlyMinority,
 } from "../../../stream/cluster/index.ts";
-import { originTraits } from "../../../stream/protocol/index.ts";
+import { STAGGER_MS, originTraits } from "../../../stream/protocol/index.ts";
 
 export interface Leadership {
   readonly uuid: string;
@@ -300,9 +300,19 @@ export class Leaderships {
 
   #end(leadership: Leadership): void {
     this.#open.delete(leadership.uuid);
+    if (this.#open.size > 0 && wasMomentaryReturn(leadership)) return;
+
     this.#ended.push(leadership);
     if (this.#ended.length > LEADERSHIPS_LIMIT) this.#ended.shift();
   }
+}
+
+/**
+ * Whether a leader came back only to give way, as after a freeze. Without a term, only that shows
+ * that its claim was out of date.
+ */
+function wasMomentaryReturn({ hasReturned, term, begin, end = begin }: Leadership): boolean {
+  return hasReturned === true && term === undefined && end - begin < STAGGER_MS;
 }
 
 /** Whether this change shows that the majority has gone on without the last leader. */
