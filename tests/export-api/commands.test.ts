@@ -63,3 +63,27 @@ it("forgets the number that one below -1 replaces, and notes that once", () => {
   expect(intake.observer.cluster.nodes.get("a")?.raft).toEqual({});
   expect(applied.filter(({ ok }) => !ok)).toMatchObject([{ error: { sentence: LOW_NUMBER } }]);
 });
+
+it.each([
+  ["the same problem only once", {}, 1],
+  ["its own beside one that has ended", { until: 1_773_151_600_500 }, 2],
+  ["its own beside a milder one", { effect: "risk" }, 2],
+])("history tells %s", async (_, change, count) => {
+  const ts = 1_773_151_600_000;
+  const nodes = Object.entries({ a: "leader", b: "follower", c: "isolated" }).map(
+    ([uuid, state]) => ({ uuid, state }),
+  );
+  const cutOff = { id: "1", kind: "unreachable", effect: "no-vote", members: ["c"], from: ts };
+  const problems = [{ ...cutOff, sentence: "c is unplugged.", ...change }];
+  const update = { action: "update", node: { uuid: "c" } };
+  const lines = [
+    [0, { type: "state", ts, data: { nodes } }],
+    [1_000, { type: "nodechange", ts: ts + 1_000, data: update, problems }],
+  ].map((line) => `${JSON.stringify(line)}\n`);
+
+  const file = join(await folderOf({ "run.ndjson": lines.join("") }), "run.ndjson");
+  const { out } = await runCommand(["history", file, "--json"]);
+  const told = (JSON.parse(out) as { problems: { sentence: string }[] }).problems;
+  expect(told.map(({ sentence }) => sentence)).toContain("c is unplugged.");
+  expect(told).toHaveLength(count);
+});

@@ -173,3 +173,20 @@ export function shiftProblem(problem: Problem, byMs: number): Problem {
 export function lastsAt({ from, until = Infinity }: Problem, at: number): boolean {
   return from <= at && at < until;
 }
+
+/**
+ * Whether an exporter's problem says what one of ours says. It doesn't if it ends while ours goes
+ * on, or lacks our sides, so that no report can hide what we have found.
+ */
+export function repeats(reported: Problem, found: Problem): boolean {
+  const isSameTrouble =
+    reported.kind === found.kind &&
+    reported.effect === found.effect &&
+    reported.members.length === found.members.length &&
+    reported.members.every((uuid) => found.members.includes(uuid));
+  const isSameTime =
+    (reported.until === undefined) === (found.until === undefined) &&
+    (lastsAt(reported, found.from) || lastsAt(found, reported.from));
+
+  return isSameTrouble && isSameTime && (reported.sides !== undefined || found.sides === undefined);
+}

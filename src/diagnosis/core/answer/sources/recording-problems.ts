@@ -4,7 +4,12 @@ import { safeStep } from "../../../../core/problems/index.ts";
 import { problemSetupOf, streamProblems } from "../../../../core/history/intake/index.ts";
 import { isMemberCode } from "../../../../core/history/detect/tracks/index.ts";
 import { isLearner } from "../../../../core/stream/cluster/index.ts";
-import { type Problem, lastsAt, originTraits } from "../../../../core/stream/protocol/index.ts";
+import {
+  type Problem,
+  lastsAt,
+  originTraits,
+  repeats,
+} from "../../../../core/stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import { leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
@@ -20,7 +25,10 @@ export function problemsIn(
   clock: AnswerClock,
 ): readonly ReportProblem[] {
   const observed = recording.findings.isLeftToSource ? [] : observedProblems(recording, clock);
-  const found = [...reportedProblems(recording, clock), ...observed];
+  const reported = reportedProblems(recording, clock);
+  const untold = observed.filter((ours) => !reported.some((theirs) => repeats(theirs, ours)));
+  const found = [...reported, ...untold];
+
   // Logs don't show exactly when a member has caught up.
   return recording.isOfLogs ? found : withStalls(found, recording, clock);
 }
