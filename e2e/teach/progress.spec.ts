@@ -62,7 +62,9 @@ test("all eleven lessons at a brisk pace end as done, with the right scores", as
   }
 
   await expect(page.locator(".lesson")).toHaveCount(0);
-  await page.reload();
+
+  await page.goto("about:blank");
+  await plain.visit("#lesson=election");
   await openList(page);
   expect([scores.length, asked]).toEqual([11, 42]);
   await expect(page.locator(".lesson-far")).toHaveText(scores);
