@@ -28,13 +28,13 @@ function timeOfControls(): Promise<number> {
 }
 
 /** Writes each page in one file, and an ordinary page that opens the same screen. */
-async function writePages(folder: string, exporter: string): Promise<void> {
+async function writePages(folder: string): Promise<void> {
   cpSync(join(DIST, "page"), folder, { recursive: true });
   copyFileSync(join(DIST, CLASSROOM_FILE), join(folder, "classroom-single.html"));
   const load = (path: string): Promise<string> => readFile(join(folder, path), "utf8");
   const write = (name: string, html: string, meta: string): void =>
     writeFileSync(join(folder, `${name}.html`), html.replace("<head>", `<head><meta ${meta}>`));
-  const watches = `name="raftglass-exporter" content="${exporter}"`;
+  const watches = 'name="raftglass-server" content="command"';
   write("classroom-ordinary", await load("index.html"), 'name="raftglass-classroom" content=""');
   write("exporter-ordinary", await load("index.html"), watches);
   write("exporter-single", await (await createExporterPage(load)).text(), watches);
@@ -43,6 +43,7 @@ async function writePages(folder: string, exporter: string): Promise<void> {
 async function compare(
   engine: string,
   folder: string,
+  exporter: string,
   timeOf: (url: string) => Promise<number>,
 ): Promise<void> {
   for (const page of ["exporter", ...sized({ tiny: [], full: ["classroom"] })]) {
@@ -50,7 +51,7 @@ async function compare(
     for (let run = 0; run < sized({ tiny: 1, short: 3, full: 7 }); run++) {
       for (const [form, all] of Object.entries(times)) {
         // Nothing is cached for a new port.
-        const site = await servePages(folder);
+        const site = await servePages(folder, { exporter });
         all.push(await timeOf(`${site.url}/${page}-${form}.html?offline=off`));
         site.close();
       }
@@ -64,10 +65,11 @@ async function compare(
 export async function benchOneFile(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-one-file-"));
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-  await writePages(folder, (await startExporter()).url);
+  await writePages(folder);
+  const { url: exporter } = await startExporter();
   const chromium = await openChromium({ uncapped: false });
 
-  await compare("Chromium", folder, async (url) => {
+  await compare("Chromium", folder, exporter, async (url) => {
     const page = await chromium.newPage();
     await page.goto(url);
     await page.until(() => location.protocol === "http:");
@@ -82,7 +84,7 @@ export async function benchOneFile(): Promise<void> {
   if (!HAS_WEBKIT) return console.log(NO_WEBKIT);
 
   const webkit = await WebKit.start();
-  await compare("WebKit", folder, async (url) => {
+  await compare("WebKit", folder, exporter, async (url) => {
     await webkit.open(url);
     const ms = Number(await webkit.evaluate(`(${timeOfControls.toString()})()`));
     await webkit.open("about:blank");
