@@ -12,7 +12,8 @@ import { BURST_MS } from "./freshness.ts";
 /** Calls are regular after so many of their longest pauses, and at least `minMs`. */
 const REGULAR = { likely: 3, others: 8, minMs: 1_000 };
 /** Only the recent pauses decide that, so that one stall doesn't delay all later verdicts. */
-const RECENT = { ms: 15_000, pauses: 8 };
+const RECENT_MS = 15_000;
+const RECENT_PAUSES = 8;
 const KEPT_PAUSES = 128;
 /** Reports of denser calls are often sent together, so no shorter pause is expected. */
 const SHORTEST_PAUSE_MS = 100;
@@ -79,7 +80,7 @@ export class Calls {
     const pauses = this.#pauses;
     return pauses.filter(
       ({ until }, index) =>
-        until > this.until - RECENT.ms || index >= pauses.length - RECENT.pauses,
+        until > this.until - RECENT_MS || index >= pauses.length - RECENT_PAUSES,
     );
   }
 }

@@ -7,8 +7,12 @@
  */
 import { BURST_MS, ROUND_MS, ReplyCounter, combineCounters } from "./reply-counter.ts";
 
-/** The counts are halved whenever they exceed both of these, so that recent traffic weighs more. */
-const MEMORY = { ms: 120_000, messages: 64 };
+/**
+ * The counts are halved whenever they exceed both of these, so that recent traffic weighs more.
+ * Keep them plain numbers: read from a constant object, they made V8 recompile `receive` endlessly.
+ */
+const MEMORY_MS = 120_000;
+const MEMORY_MESSAGES = 64;
 
 /** Stands for all kinds together that aren't named as replies, since `ack` and `nack` take turns. */
 export const POOL = Symbol("pool");
@@ -81,7 +85,7 @@ export class MessageSeries {
     this.rounds.receive(at);
     for (const counter of this.calls) counter.receive(at);
     this.heardAt = at;
-    if (this.spanMs > MEMORY.ms && this.messages > MEMORY.messages) this.#decay();
+    if (this.spanMs > MEMORY_MS && this.messages > MEMORY_MESSAGES) this.#decay();
   }
 
   /** A round ends when a follower sends again, or when its time is up. */

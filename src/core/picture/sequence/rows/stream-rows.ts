@@ -29,10 +29,9 @@ import { type KindTraffic, RoutineTraffic, isSteady, isTooFastToRead } from "./r
  * set of edges changes.
  */
 const SHARED_MS = 10_000;
-/**
- * An edge counts as silent when it has been unused for `ms`. The edges are checked every `checkMs`.
- */
-const SILENT = { ms: 5_000, checkMs: 1_000 };
+/** An edge counts as silent when it has been unused for so long. */
+const SILENT_MS = 5_000;
+const SILENCE_CHECK_MS = 1_000;
 /**
  * Each sender of routine traffic has its own row until this many are open. Further senders share
  * one.
@@ -235,7 +234,7 @@ export class StreamRows {
     if (!isRepeat) shared.messages.links.push(this.#link());
     if (at < this.#joinAt) return;
 
-    this.#joinAt = at + SILENT.checkMs;
+    this.#joinAt = at + SILENCE_CHECK_MS;
     this.#joinReplies(
       [...this.#shared.values()].filter(({ row }) => row.last - row.at >= SHARED_MS),
     );
@@ -265,7 +264,7 @@ export class StreamRows {
     if (isBurst(shared)) return true;
     if (!shared.usedAt.has(edge)) return shared.edges.size < MOST_LINKS;
 
-    if (at - this.#silence.at >= SILENT.checkMs) {
+    if (at - this.#silence.at >= SILENCE_CHECK_MS) {
       const steady = [...this.#shared.values()].filter((each) => !isBurst(each));
       const times = steady.map(({ usedAt }) => Math.min(...usedAt.values()));
       this.#silence = { ms: at - times.reduce((a, b) => Math.min(a, b)), at };
@@ -273,7 +272,7 @@ export class StreamRows {
 
     // A row of replies waits twice as long, so that the new rows begin with the next round of
     // requests.
-    return this.#silence.ms > (shared.messages.isReply ? 2 : 1) * SILENT.ms;
+    return this.#silence.ms > (shared.messages.isReply ? 2 : 1) * SILENT_MS;
   }
 
   /** Takes a message that turns out to have failed out of the row that shows it as delivered. */
@@ -365,7 +364,7 @@ function hasEvenHeartbeats({ messages, edges }: SharedRow): boolean {
 
 /** Whether a row's messages came only for a moment, as those of a write do. Their end is no news. */
 function isBurst({ row }: SharedRow): boolean {
-  return row.last - row.at < SILENT.ms;
+  return row.last - row.at < SILENT_MS;
 }
 
 /**
