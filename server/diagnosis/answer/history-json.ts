@@ -1,4 +1,5 @@
 /** The members, leaders and elections that `history --json` prints: see docs/reference/json.md. */
+import { extended } from "../../../src/core/base/index.ts";
 import {
   type RecordingHistory,
   type Report,
@@ -58,14 +59,15 @@ export function logsJson(
         alone: isAlone,
       }),
     ),
-    elections: new MappedList(report.elections, (election) => ({
-      ...election,
-      at: time(election.at),
-      causedAt: undefined,
-      isCauseOlder: undefined,
-      loggedAt: undefined,
-      evidence: election.evidence.map(placeJson),
-    })),
+    elections: new MappedList(report.elections, (election) =>
+      extended(election, {
+        at: time(election.at),
+        causedAt: undefined,
+        isCauseOlder: undefined,
+        loggedAt: undefined,
+        evidence: election.evidence.map(placeJson),
+      }),
+    ),
     events: events.map(({ type, member, at, until, evidence }) => ({
       type,
       member: member.name,
