@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { readRun } from "../../../tests/support/server/exporter-runs.ts";
+import { instant, requireValue } from "../../core/base/index.ts";
+import { openPlayhead } from "../playback/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { Clicker } from "./clicker.ts";
 
@@ -22,4 +24,33 @@ test("a real write's replay opens with the report of its commit", async () => {
 
   await Promise.resolve();
   expect(store.getState().slowMotion?.replay.title).toBe("How entry 10 was committed");
+});
+
+test.each([
+  ["plays on while no frame is drawn", false, ["election"]],
+  ["is sought", true, []],
+])("the stops of a recording that %s", (_how, isSought, stops) => {
+  vi.stubGlobal("matchMedia", () => ({ matches: false }));
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const { store, live, advance } = fakePage({ type: "recording", title: "A lecture" }, 65_536);
+  const { entries } = readRun("../lectures/pfsd-writes-and-restarts", "21:04:55");
+  for (const { at, text } of entries) advance(at, text);
+
+  const playhead = requireValue(openPlayhead(store, performance), "a playhead");
+  playhead.seek(instant(live.liveTime() - 75_000));
+  playhead.play();
+  const clicker = new Clicker(store);
+  onTestFinished(clicker.start());
+
+  if (isSought) {
+    playhead.seek(live.liveTime());
+  } else {
+    vi.advanceTimersByTime(70_000);
+  }
+  playhead.publish(performance.now());
+  vi.advanceTimersByTime(250);
+
+  const { shown, waiting } = clicker.stops.getState();
+  expect([...shown, ...waiting].map(({ type }) => type)).toEqual(stops);
 });

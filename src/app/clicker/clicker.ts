@@ -70,8 +70,12 @@ export class Clicker {
       this.#history = history;
       this.#finder = new StopFinder(session, at);
       this.stops.setState(NO_STOPS);
+      this.#lastLook = look;
     }
-    this.#lastLook = look;
+
+    // The playhead moves only with a frame. After a stall it catches up, and that is no seek.
+    const awaitsFrame = time?.playing === true && at === this.#lastLook.at;
+    if (!awaitsFrame) this.#lastLook = look;
 
     const found = this.#finder.take(session, at);
     if (found.length === 0) return;
