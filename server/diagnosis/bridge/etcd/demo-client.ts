@@ -29,6 +29,8 @@ const REFUSALS: ReadonlySet<number> = new Set([3, 5, 7, 8, 9, 11, 16]);
 const OF_LIBRARY: ReadonlySet<number> = new Set([1, 4, 14]);
 /** etcd's error for a write that Raft did not accept, such as during a leadership transfer. */
 const DROPPED = "raft proposal dropped";
+/** etcd gives up at its own timeout, or at the call's deadline if it notices that before we do. */
+const TIMED_OUT = /timed out|deadline exceeded/;
 const PACKAGE_NAMES = /^(?:(?:etcdserver|mvcc): )+/;
 
 export function createDemoClient(url: string): MemberClient {
@@ -100,7 +102,7 @@ function failureOf(reply: GrpcReply): CallFailure {
   }
 
   const why = displayText(reply.statusText, MAX_TEXT_LENGTH);
-  if (why.includes("timed out")) return { kind: "timeout" };
+  if (TIMED_OUT.test(why)) return { kind: "timeout" };
   const isRefused = REFUSALS.has(reply.status) || why === DROPPED;
   return { kind: isRefused ? "refused" : "error", reason: why.replace(PACKAGE_NAMES, "") };
 }
