@@ -201,6 +201,22 @@ test("of a live cluster the file replays what is kept of the stream", async ({
   await expect(replay.health).toContainText("node-2 leads");
 });
 
+/** Opens a recording of that length, and waits at its beginning. */
+async function openShortRecording(page: Page, plain: Raftglass, ms: number): Promise<void> {
+  await plain.open();
+  const wires = [0, ms].map((at) => `[${at},${state(...FIVE)}]`);
+
+  await page.getByLabel("Recording").setInputFiles({
+    name: "short.ndjson",
+    mimeType: "application/x-ndjson",
+    buffer: Buffer.from(wires.join("\n")),
+  });
+
+  await expect(plain.badge).toHaveText("recording over");
+  await plain.graph.press("r");
+  await expect(playhead(page)).toHaveText(/^00:00/);
+}
+
 /** Of a recording of 1.5 s all is filmed, in that time. */
 async function filmedWhole(page: Page, blank: Page): Promise<void> {
   await choose(page, timeRange.titles.all);
@@ -220,18 +236,7 @@ test("a film has its own pace, and leaves the viewer's speed and loop as they we
   plain,
   context,
 }) => {
-  await plain.open();
-  const wires = [0, 1_500].map((at) => `[${at},${state(...FIVE)}]`);
-
-  await page.getByLabel("Recording").setInputFiles({
-    name: "short.ndjson",
-    mimeType: "application/x-ndjson",
-    buffer: Buffer.from(wires.join("\n")),
-  });
-
-  await expect(plain.badge).toHaveText("recording over");
-  await plain.graph.press("r");
-  await expect(playhead(page)).toHaveText(/^00:00/);
+  await openShortRecording(page, plain, 1_500);
   const blank = await context.newPage();
   await page.bringToFront();
 
@@ -244,6 +249,58 @@ test("a film has its own pace, and leaves the viewer's speed and loop as they we
   await expect(speedValue(page)).toHaveText("−100×");
   await plain.graph.press("Space");
   await expect(page.getByRole("button", { name: timeText.loop, pressed: true })).toBeVisible();
+});
+
+/**
+ * Runs in the page. A browser under automation never hides a tab, so this holds back its animation
+ * frames as a browser does. The tab hides once a video has got under way.
+ */
+function hideDuringVideo(): void {
+  const request = requestAnimationFrame;
+  const held: FrameRequestCallback[] = [];
+  let isHidden = false;
+  let wasHidden = false;
+  Object.defineProperty(document, "hidden", { get: () => isHidden });
+
+  const setHidden = (hidden: boolean): void => {
+    isHidden = hidden;
+    wasHidden = true;
+    document.dispatchEvent(new Event("visibilitychange"));
+    for (const work of held.splice(0)) request(work);
+  };
+
+  globalThis.requestAnimationFrame = (work) =>
+    request((at) => {
+      const part = document.querySelector<HTMLProgressElement>(".share progress")?.position ?? 0;
+      if (part > 0 && !wasHidden) setHidden(true);
+      if (isHidden) {
+        held.push(work);
+      } else {
+        work(at);
+      }
+    });
+  addEventListener("show-tab", () => setHidden(false));
+}
+
+test("a video pauses while its tab is hidden, and loses nothing", async ({
+  page,
+  plain,
+  context,
+  clock,
+}) => {
+  await page.addInitScript(hideDuringVideo);
+  await openShortRecording(page, plain, 3_000);
+  const blank = await context.newPage();
+  await page.bringToFront();
+  await choose(page, timeRange.titles.all);
+
+  const saving = saved(page, "video");
+  await expect.poll(() => page.evaluate(() => document.hidden)).toBe(true);
+  // That is longer than the time range, and than any video may be.
+  await clock.pass(200_000);
+  await page.evaluate(() => dispatchEvent(new Event("show-tab")));
+
+  expect((await watchedFilm(blank, (await saving).bytes)).length).toBeGreaterThan(2.5);
 });
 
 test("the report of a recording covers all of it", async ({ page, plain, context }) => {

@@ -1,5 +1,5 @@
 /** Films a time range: the graph with its caption, while the page plays it. */
-import { instant } from "../../core/base/index.ts";
+import { type Instant, instant } from "../../core/base/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { ScenePainter, canvasPen } from "../graph/paint/index.ts";
 import type { Actions, AppStore } from "../store/index.ts";
@@ -74,11 +74,26 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
   const canvas = document.createElement("canvas");
   const draw = createFrameDrawer(canvas, deps);
 
-  const play = async (): Promise<void> => {
-    const began = performance.now();
+  /** The instant of the last picture, once the time range plays. */
+  let drawnAt: Instant | undefined;
+
+  // Seeking pauses too, and takes back what has played since the last picture.
+  const onPause = (isPaused: boolean): void => {
+    if (drawnAt === undefined) return;
+    const held = actions.openPlayhead();
+    held?.seek(drawnAt);
+    if (!isPaused) held?.play();
+  };
+
+  const play = async (now: () => number): Promise<void> => {
+    const began = now();
     // Don't play an empty range: at the newest instant, `play()` would resume the source itself.
     let isAtEnd = from >= to;
-    if (!isAtEnd) playhead.play();
+    if (!isAtEnd) {
+      drawnAt = from;
+      playhead.play();
+    }
+
     const name = store.getState().session?.name;
     while (!over.aborted) {
       await nextFrame();
@@ -93,8 +108,9 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
       }
 
       draw();
+      drawnAt = instant(at);
       onProgress(Math.min(1, (at - from) / Math.max(1, to - from)));
-      const filmed = performance.now() - began;
+      const filmed = now() - began;
       if (isElsewhere || filmed > LONGEST_MS + OVERTIME_MS) break;
 
       const isOver = isAtEnd || session?.isPaused?.() === true;
@@ -102,7 +118,7 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
     }
   };
 
-  return recordVideo({ canvas, draw, play }, over);
+  return recordVideo({ canvas, draw, play, onPause }, over);
 }
 
 /** Returns a function that draws the instant in view, with its caption, onto the video's canvas. */

@@ -40,17 +40,17 @@ export function filmSteps(
     context.drawImage(image, 0, 0);
   };
 
-  const play = async (): Promise<void> => {
+  const play = async (now: () => number): Promise<void> => {
     for (let step = 0; step < steps.length && !over.aborted; step++) {
       drawStep(step, ratio);
-      const began = performance.now();
+      const began = now();
       for (let part = 0; part < 1 && !over.aborted;) {
         // Keep redrawing the same image, because a canvas that isn't drawn on yields no video
         // frames.
         draw();
         onProgress((step + part) / steps.length);
         await nextFrame();
-        part = (performance.now() - began) / FILMED_STEP_MS;
+        part = (now() - began) / FILMED_STEP_MS;
       }
     }
   };

@@ -1,4 +1,4 @@
-/** Records a canvas as a video: in real time, while the page is visible. */
+/** Records a canvas as a video, in real time. A hidden tab draws nothing, so the recording pauses there. */
 
 /** VP9 comes first: Chromium's VP8 encoder falls behind on a busy machine, and loses the end. */
 const FORMATS = [
@@ -19,8 +19,10 @@ interface Footage {
   readonly canvas: HTMLCanvasElement;
   /** Draws the first picture, as often as the encoder needs. */
   readonly draw: () => void;
-  /** Draws all further pictures; the video ends when it resolves. */
-  readonly play: () => Promise<void>;
+  /** Draws all further pictures; the video ends when it resolves. `now` is the video's clock. */
+  readonly play: (now: () => number) => Promise<void>;
+  /** Called when the recording pauses or resumes. */
+  readonly onPause?: (isPaused: boolean) => void;
 }
 
 /** The format in which this browser records; undefined if it can't. */
@@ -31,7 +33,7 @@ export function videoFormat(): (typeof FORMATS)[number] | undefined {
 
 /** Records the canvas while `play` runs. An error's message is worded for the viewer. */
 export async function recordVideo(
-  { canvas, draw, play }: Footage,
+  { canvas, draw, play, onPause }: Footage,
   over: AbortSignal,
 ): Promise<Blob> {
   const format = videoFormat();
@@ -55,18 +57,19 @@ export async function recordVideo(
 
   // With a time slice, Chromium would not write the video's duration.
   recorder.start();
-  const began = performance.now();
+  const { now, stop } = pauseWhileHidden(recorder, onPause);
+  const began = now();
 
   // Wait for the encoder's first frame: whatever played before it would be missing from the video.
-  const isWaiting = (): boolean =>
-    !hasStarted && !over.aborted && performance.now() - began < FIRST_PICTURE_MS;
+  const isWaiting = (): boolean => !hasStarted && !over.aborted && now() - began < FIRST_PICTURE_MS;
   try {
     while (isWaiting()) {
       await nextFrame();
       draw();
     }
-    await play();
+    await play(now);
   } finally {
+    stop();
     recorder.stop();
   }
 
@@ -74,6 +77,35 @@ export async function recordVideo(
   const video = new Blob(parts, { type: format.type.replace(/;.*/, "") });
   if (video.size >= LEAST_BYTES) return video;
   throw new Error("This browser recorded an empty video. Try Chrome or Firefox.");
+}
+
+/** Pauses the recorder while the tab is hidden. `now` is a clock that leaves those times out. */
+function pauseWhileHidden(
+  recorder: MediaRecorder,
+  onPause: Footage["onPause"],
+): { now: () => number; stop: () => void } {
+  let pausedAt = 0;
+  let pausedMs = 0;
+
+  const follow = (): void => {
+    const { hidden } = document;
+    if (recorder.state !== (hidden ? "recording" : "paused")) return;
+
+    if (hidden) {
+      recorder.pause();
+      pausedAt = performance.now();
+    } else {
+      recorder.resume();
+      pausedMs += performance.now() - pausedAt;
+    }
+    onPause?.(hidden);
+  };
+
+  document.addEventListener("visibilitychange", follow);
+  return {
+    now: () => performance.now() - pausedMs,
+    stop: () => document.removeEventListener("visibilitychange", follow),
+  };
 }
 
 /** Rounds a length up to an even number, because encoders need an even width and height. */
