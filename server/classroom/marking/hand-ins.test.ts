@@ -140,6 +140,35 @@ test("in mail the sender is the student", async () => {
   ]);
 });
 
+const MIME = "MIME-Version: 1.0\nContent-Type: text/plain; charset=iso-8859-1\n";
+const FOLDED = "From: =?utf-8?b?Wm/DqyBNw7xsbGVy?=\n <zoe@students.example.org>\n";
+
+test.each([
+  ["folded, in a raw mail", `${FOLDED}${MIME}\n${URL}`],
+  ["folded, in a mail saved as text", `${FOLDED}Subject: Run\n\n${URL}`],
+  ["folded and quoted", `${FOLDED}\n${URL}`.replace(/^/gm, "> ")],
+  ["folded before the name", `From:\n\tZoë Müller <z@example.org>\n${MIME}\n${URL}`],
+  ["in small letters", `from: Zoë Müller <z@example.org>\n${MIME}\n${URL}`],
+  ["after a tab, without an address", `From:\tZoë Müller\nSent:\tMonday\n\n${URL}`],
+  ["with Outlook's mailto", `From: Zoë Müller [mailto:z@example.org]\n\n${URL}`],
+  ["with the address twice", `From: Zoë Müller <z@example.org<mailto:z@example.org>>\n\n${URL}`],
+  ["in a comment", `From: z@example.org (Zoë Müller)\n\n${URL}`],
+  ["above a link in the subject", `${FOLDED}Subject: ${URL}\n${MIME}\nRun: ${URL}`],
+  ["in a tutor's list in 8 bits", `From: t@example.org\n${MIME}\nZoë Müller: ${URL}\nCem: ${URL}`],
+])("a sender keeps their own link if their name is %s", async (_, mail) => {
+  for (const headers of [MIME, ""]) {
+    const names = await read(`From: Bo Chen <bo@example.org>\n${headers}\nSorry.\n\n${mail}\n`);
+    expect(names.filter((name) => name !== "Cem")).toEqual([`Bo Chen: ${NONE}`, "Zoë Müller"]);
+  }
+});
+
+test("a link below the teacher's quoted mail is the student's", async () => {
+  const headers = `From: Ann <a@example.org>\nTo: Dr Roy <roy@example.org>\n${MIME}`;
+  for (const from of ["From: Roy <Roy@example.org>", "From: Dr Roy\nSent: Monday"]) {
+    expect(await read(`${headers}\n${from}\n\nSolve ${TASK}\n\nDone: ${URL}\n`)).toEqual(["Ann"]);
+  }
+});
+
 const base64 = (text: string): string => wrapped(Buffer.from(text).toString("base64"), "\n");
 const part = (type: string, text: string): string =>
   `Content-Type: ${type}\nContent-Transfer-Encoding: base64\n\n${base64(text)}\n`;

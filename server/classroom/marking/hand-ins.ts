@@ -1,9 +1,8 @@
 /** Reads who handed in what from a list, a table or mail. */
-import { decodeWords } from "postal-mime";
 import { cellsIn } from "../../../src/core/base/index.ts";
 import { type ExerciseLink, LINK, type LinkedLine } from "./links-in-text.ts";
 import { findSetOffLines, readsLikeHeading } from "./list-headings.ts";
-import { decodedLines } from "./mail-lines.ts";
+import { type Mail, mailsIn } from "./mails.ts";
 
 export interface HandIn {
   readonly line: number;
@@ -20,11 +19,11 @@ interface HandIns {
   readonly skipped: readonly number[];
 }
 
-const SENDER = /^(?:> ?)*From: .*@/;
-
 export async function readHandIns(text: string): Promise<HandIns> {
-  const lines = await decodedLines(text);
-  return lines.some((line) => SENDER.test(line.text)) ? readMail(lines) : readList(lines);
+  const [above, ...mails] = await mailsIn(text);
+  const list = readList(above?.lines ?? []);
+  if (mails.length === 0) return list;
+  return { handIns: [...list.handIns, ...mails.flatMap(handInsOfMail)], skipped: [] };
 }
 
 /**
@@ -58,24 +57,16 @@ const withoutColon = (label: string): string => label.replace(/:$/, "").trim();
 const NAME =
   /^(?:[\p{Lu}\p{Lo}][\p{L}\p{M}'’.-]*,? (?:\S+ ){0,3})?[\p{Lu}\p{Lo}][\p{L}\p{M}'’-]*$/u;
 
-function readMail(lines: readonly LinkedLine[]): HandIns {
-  const mails: LinkedLine[][] = [[]];
-  for (const line of lines) {
-    if (SENDER.test(line.text)) mails.push([]);
-    mails.at(-1)?.push(line);
-  }
-
-  const [before = [], ...others] = mails;
-  return { handIns: [...readList(before).handIns, ...others.flatMap(handInsOfMail)], skipped: [] };
-}
-
-function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
+function handInsOfMail({ sender = "", lines }: Mail): readonly HandIn[] {
   const linked = lines.filter(({ links }) => links.length > 0);
-  // A mail with several names before its links is a tutor's list, not one student's hand-in.
-  const names = linked.map(labelOf).filter((label) => NAME.test(withoutColon(label)));
+  // A mail with several names before its runs is a tutor's list, not one student's hand-in.
+  const names = linked
+    .filter(({ links }) => links.some(({ runText }) => runText !== ""))
+    .map((line) => withoutColon(labelOf(line)))
+    .filter((label) => NAME.test(label) && !FIELD_LABEL.test(label));
   const from = lines[0];
-  const body = lines.slice(lines.findIndex(({ text }) => text === ""));
-  if (new Set(names).size > 1) return readList(body).handIns;
+  const bodyStart = lines.findIndex(({ text, links }) => text === "" || links.length > 0);
+  if (new Set(names).size > 1) return readList(lines.slice(bodyStart)).handIns;
 
   const whole = {
     number: (linked[0] ?? from)?.number ?? 1,
@@ -85,16 +76,7 @@ function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
 
   // Prefer links with a run, because a reply also quotes the teacher's link to the task.
   const runs = whole.links.filter(({ runText }) => runText !== "");
-  return handInsOf(
-    runs.length > 0 ? { ...whole, links: runs } : whole,
-    readSender(from?.text ?? ""),
-  );
-}
-
-/** The sender's name or address in a `From:` header. Decodes non-ASCII names (RFC 2047). */
-function readSender(header: string): string {
-  const [name = "", address = ""] = header.slice(header.indexOf(":") + 1).split(/[<>]/);
-  return decodeWords(name).replaceAll('"', "").trim() || address;
+  return handInsOf(runs.length > 0 ? { ...whole, links: runs } : whole, sender);
 }
 
 const SEPARATORS = ["\t", ";", ",", "|"];
