@@ -71,6 +71,36 @@ describe.each([
   });
 });
 
+describe("a leader whose check stays open", () => {
+  const committed = (index: number): RaftFacts => ({ commitIndex: index, lastLogIndex: index });
+
+  it("is not stuck once it commits, however long it idles, until a later check hangs", () => {
+    const { report, run, verdict, kinds } = watch("any");
+    report("a", "leader", { stalledMs: 1_500 });
+    for (const follower of ["b", "c"]) {
+      report(follower, follower === "b" ? "current|follower" : "follower", committed(6));
+    }
+    for (let second = 2; second < 20; second++) {
+      report("a", "leader", { ...committed(6), stalledMs: second * 1_000 });
+      run(1);
+    }
+    expect(verdict()).toMatchObject({ code: 0, problems: [] });
+    expect(kinds()).toEqual([]);
+
+    report("a", "leader", { ...committed(6), stalledMs: 5_000 });
+    run(1);
+    expect(kinds()).toEqual(["no-commit"]);
+  });
+
+  it("is stuck if its last commit may have come before the check", () => {
+    const { report, run, kinds } = watch("any");
+    report("a", "leader", { stalledMs: 0 });
+    report("a", "leader", { ...committed(6), stalledMs: 5_000 });
+    run(1);
+    expect(kinds()).toContain("no-commit");
+  });
+});
+
 describe("a leader that is listed as unreachable", () => {
   it.each([
     ["pfsd", true],

@@ -17,7 +17,8 @@ const (
 // writeChecks belongs to the goroutine that polls the state.
 type writeChecks struct {
 	*Exporter
-	loop, link check
+	loop, link  check
+	commitIndex uint64 // at the last poll
 }
 
 // addTo starts the checks that are due, and adds to the state for how long they have failed.
@@ -33,6 +34,13 @@ func (w *writeChecks) addTo(state *State, now time.Duration) {
 			followed = contact.reign
 		}
 	}
+
+	// A commit shows that the loop runs. An open VerifyLeader may still never return: it waits for
+	// a majority of as many voters as there were when it began.
+	if state.Facts.CommitIndex > w.commitIndex {
+		w.loop.pass()
+	}
+	w.commitIndex = state.Facts.CommitIndex
 
 	state.Facts.StalledMs = reportedMs(w.loop.advance(now, own, w.verifyLeader))
 	// Calls to a leader that has died or frozen fail too. It must have been heard since they do.
@@ -72,6 +80,9 @@ type check struct {
 	isFailing  bool
 	since      time.Duration // when the first attempt that has not passed began
 }
+
+// pass ends the failures so far, and stops waiting for the open attempt.
+func (c *check) pass() { c.result, c.isFailing = nil, false }
 
 // advance returns for how long no attempt has passed. An empty subject pauses the check.
 func (c *check) advance(now time.Duration, subject reign, start func(reign, chan<- bool)) time.Duration {

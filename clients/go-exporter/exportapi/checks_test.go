@@ -80,6 +80,28 @@ func TestOnlyAWatchedMemberIsChecked(t *testing.T) {
 	expect(t, factsAfter(t, Follower, false, end, end), Facts{Term: 1})
 }
 
+func TestACommitEndsAnOpenCheckAndTheNextOneCountsAnew(t *testing.T) {
+	e := New()
+	t.Cleanup(e.Close)
+	e.node = Node{Self: three[0], VerifyLeader: func() { <-e.ctx.Done() }}
+	e.peers.reserve()
+
+	checks, now := writeChecks{Exporter: e}, time.Duration(0)
+	stalledMsAt := func(end time.Duration, commitIndex uint64) (stalledMs int64) {
+		for ; now <= end; now += indexInterval {
+			state := stateIn(Leader, 1)
+			state.Facts.CommitIndex = commitIndex
+			checks.addTo(state, now)
+			stalledMs = state.Facts.StalledMs
+		}
+		return stalledMs
+	}
+
+	expect(t, stalledMsAt(1500*ms, 7), int64(1500))
+	expect(t, stalledMsAt(1750*ms, 8), int64(0))
+	expect(t, stalledMsAt(checkInterval+5*time.Second, 8), int64(5000))
+}
+
 func TestALeaderThatIsNoLongerHeardIsNotReportedAsOutOfReach(t *testing.T) {
 	expect(t, factsAfter(t, Follower, true, 0, 1500*ms), Facts{Term: 1})
 	expect(t, factsAfter(t, Follower, true, 3*time.Second, 6*time.Second), Facts{Term: 1})

@@ -3,7 +3,8 @@
  * nothing waits there and heartbeats go on, so only an exporter's own checks show it.
  *
  * For example, a's disk hangs, and its exporter reports a growing `raft.stalledMs`. That is a doubt
- * at first, and after 5 s the finding "no-commit".
+ * at first, and after 5 s the finding "no-commit". If a commits while that time grows, its check
+ * waits for something else, and proves nothing until it starts anew.
  */
 import { changeBy } from "../../../problems/index.ts";
 import { type ClusterNode, isTakingPart } from "../../../stream/cluster/index.ts";
@@ -33,21 +34,26 @@ interface Calls {
 export class WritePath {
   /** The facts of each member's newest report. A node keeps older ones while it is out of sight. */
   readonly #facts = new Map<string, RaftFacts>();
+  /** The members that have committed since their `stalledMs` began to grow. */
+  readonly #committing = new Set<string>();
   /** The members that are listed as unreachable, with their calls since then, by receiver. */
   readonly #unreachable = new Map<string, Map<string, Calls>>();
 
   forget(): void {
     this.#facts.clear();
+    this.#committing.clear();
     for (const calls of this.#unreachable.values()) calls.clear();
   }
 
   remove(uuid: string): void {
     this.#facts.delete(uuid);
+    this.#committing.delete(uuid);
     this.#unreachable.delete(uuid);
   }
 
   onReport({ uuid, state, raft }: NodeReport): void {
     if (raft !== undefined && (raft.stalledMs ?? raft.leaderUnreachableMs) !== undefined) {
+      this.#noteCommits(uuid, raft);
       this.#facts.set(uuid, raft);
     } else if (raft !== undefined || state !== undefined) {
       this.#facts.delete(uuid);
@@ -72,7 +78,7 @@ export class WritePath {
   /** Judges whether the leader takes work. */
   judgeLeader({ leader, now }: Scan): Judgement {
     const stalledMs = this.#facts.get(leader.uuid)?.stalledMs ?? 0;
-    if (stalledMs <= 0) return PROVEN;
+    if (stalledMs <= 0 || this.#committing.has(leader.uuid)) return PROVEN;
     if (stalledMs < REPLICATION_TIMEOUT_MS) {
       return { doubt: { reason: "stalled", member: leader.uuid } };
     }
@@ -100,6 +106,17 @@ export class WritePath {
     const from = now.at - failedMs;
     const about = { members: [node.uuid], others: [leader.uuid], from, began: changeBy(from) };
     return { finding: { kind: "cannot-forward", ...FINDING_DEFAULTS, ...about } };
+  }
+
+  #noteCommits(uuid: string, { stalledMs = 0, commitIndex = 0 }: RaftFacts): void {
+    const before = this.#facts.get(uuid);
+    const stalledBefore = before?.stalledMs ?? 0;
+    const isSameStall = before !== undefined && stalledBefore > 0 && stalledMs >= stalledBefore;
+    if (!isSameStall) {
+      this.#committing.delete(uuid);
+    } else if (commitIndex > (before.commitIndex ?? commitIndex)) {
+      this.#committing.add(uuid);
+    }
   }
 
   /**
