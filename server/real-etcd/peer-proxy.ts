@@ -1,6 +1,6 @@
 /**
- * The port that a member advertises to its peers. It passes every request on to the port where the
- * member really listens, decodes the Raft messages in it, and holds back those of a cut link.
+ * The port that a member advertises to its peers. It passes requests on to where the member
+ * really listens, decodes the Raft messages in it, and holds back those of a cut link.
  *
  * A stream's messages flow from this member to the one that asked for the stream. A POST carries
  * one message the other way.
@@ -13,11 +13,14 @@ import {
   createServer,
   request as requestHttp,
 } from "node:http";
+import { connect } from "node:net";
 import { type Result, ok } from "../../src/core/base/index.ts";
 import type { DeliveryOutcome } from "../../src/core/stream/protocol/index.ts";
+import { createAccessGuard } from "../http/access-guard.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
 import { listen } from "../http/listen.ts";
-import { openTunnel } from "./stream-tunnel.ts";
+import { sendPlainResponse } from "../http/plain-response.ts";
+import { type PeerSocket, openTunnel } from "./stream-tunnel.ts";
 import { WireDecoder, type WireFormat, type WireMessage } from "./wire-decoder.ts";
 
 export const LOOPBACK = "127.0.0.1";
@@ -40,10 +43,10 @@ export interface PeerLink {
 export interface ProxiedMember {
   clusterId(): string;
   /**
-   * The port on which the member really listens. Undefined while it is down, because another
-   * program may then have taken the port.
+   * Where the member really listens. Undefined while it is down, because another program may then
+   * have taken a port.
    */
-  peerPort(): number | undefined;
+  peerSocket(): PeerSocket | undefined;
   /** The links to and from another member; undefined for an id that is not one of our members. */
   linkTo(id: string): PeerLink | undefined;
   linkFrom(id: string): PeerLink | undefined;
@@ -66,6 +69,10 @@ const STREAM_PATH = /^\/raft\/stream\/(message|msgapp)\/([0-9a-f]{1,16})$/;
  */
 const HOP_HEADER = /^(?:connection|expect|keep-alive|proxy-.*|te|trailer|upgrade)$/;
 
+/** etcd checks no host name on a peer port, so a site could reach it by DNS rebinding. */
+const GUARD = createAccessGuard({ host: LOOPBACK, hosts: [], origins: [] });
+const WRONG_HOST = { status: 403, sentence: `This peer port answers only as ${LOOPBACK}.` };
+
 export async function openPeerProxy(member: ProxiedMember): Promise<Result<PeerProxy, string>> {
   const reviews = new Set<() => void>();
   // No timeouts, because streams never end and a snapshot may take long.
@@ -76,8 +83,10 @@ export async function openPeerProxy(member: ProxiedMember): Promise<Result<PeerP
     const incoming = member.linkFrom(String(request.headers["x-server-from"]));
     const posted = postedFormat(request);
 
-    // etcd rejects requests with a wrong cluster id, so forward them without reporting a message.
-    if (request.headers["x-etcd-cluster-id"] !== member.clusterId()) {
+    if (GUARD.hostOf(request.headers.host) === undefined) {
+      sendPlainResponse(response, WRONG_HOST);
+    } else if (request.headers["x-etcd-cluster-id"] !== member.clusterId()) {
+      // etcd rejects requests with a wrong cluster id, so forward them without reporting a message.
       forward(exchange);
     } else if (outgoing) {
       passStream(exchange, outgoing, format === "msgapp" ? format : "message", reviews);
@@ -118,9 +127,9 @@ function postedFormat({ method, url, headers }: IncomingMessage): WireFormat | u
 
 /** Passes the request on as it is, and its response. If it can't, it closes the connection. */
 function forward(exchange: Exchange): ClientRequest | undefined {
-  const port = exchange.member.peerPort();
+  const socket = exchange.member.peerSocket();
   try {
-    if (port !== undefined) return forwardTo(port, exchange);
+    if (socket !== undefined) return forwardTo(socket, exchange);
   } catch {
     // Node's client throws at some paths and headers that its server accepts.
   }
@@ -128,10 +137,12 @@ function forward(exchange: Exchange): ClientRequest | undefined {
   return undefined;
 }
 
-function forwardTo(port: number, { request, response }: Exchange): ClientRequest {
+function forwardTo(socket: PeerSocket, { request, response }: Exchange): ClientRequest {
   const { method, url: path } = request;
-  const headers = endToEnd(request.headers);
-  const upstream = requestHttp({ host: LOOPBACK, port, method, path, headers, agent: false });
+  // Otherwise etcd hangs up on a request that it refuses, and writing the body fails before we have
+  // read the refusal.
+  const headers = { ...endToEnd(request.headers), connection: "keep-alive" };
+  const upstream = requestHttp({ createConnection: () => connect(socket), method, path, headers });
   response.on("close", () => upstream.destroy());
   upstream.on("error", () => response.destroy());
 
@@ -184,11 +195,11 @@ function passStream(
       response.destroy();
     } else if (!isForwarded && isOpen) {
       isForwarded = true;
-      const port = member.peerPort();
-      if (port === undefined) {
+      const socket = member.peerSocket();
+      if (socket === undefined) {
         response.destroy();
       } else {
-        openTunnel(request, { host: LOOPBACK, port }, onBytes);
+        openTunnel(request, socket, onBytes);
       }
     }
   };

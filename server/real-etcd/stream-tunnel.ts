@@ -5,8 +5,13 @@
  * The request is made in HTTP/1.0, so the answer is a head and then the bare stream, without chunks.
  */
 import type { IncomingMessage } from "node:http";
-import { type TcpNetConnectOpts, connect } from "node:net";
+import { connect } from "node:net";
 import { SERVER_LIMITS } from "../http/limits.ts";
+
+/** A Unix socket or a TCP port. */
+export type PeerSocket =
+  | { readonly path: string }
+  | { readonly host: string; readonly port: number };
 
 const END_OF_HEAD = "\r\n\r\n";
 const HOP_HEADERS: ReadonlySet<string> = new Set([
@@ -28,7 +33,7 @@ const READ_BUFFER = Buffer.alloc(65_536);
  */
 export function openTunnel(
   request: IncomingMessage,
-  member: Pick<TcpNetConnectOpts, "host" | "port">,
+  member: PeerSocket,
   onBytes: (bytes: Buffer, isPassedOn: boolean) => void,
 ): void {
   const receiver = request.socket;

@@ -8,7 +8,7 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { mkdtemp, rm, statfs } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, resolve as resolvePath } from "node:path";
 import { type Result, fail, ok } from "../../src/core/base/index.ts";
 import {
   MEMBER_BYTES,
@@ -71,6 +71,7 @@ export interface MemberProcess {
 
 export interface Workspace {
   readonly folder: string;
+  /** Runs a program with `folder` as its working directory. */
   readonly run: (program: string, flags: readonly string[]) => MemberProcess;
   readonly close: () => Promise<void>;
 }
@@ -104,9 +105,10 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
   return ok({
     folder,
     run(program, flags) {
+      const path = program === basename(program) ? program : resolvePath(program);
       const member = hasSetpriv
-        ? runMember("setpriv", [...DIE_WITH_US, program, ...flags])
-        : runMember(program, flags);
+        ? runMember("setpriv", [...DIE_WITH_US, path, ...flags], folder)
+        : runMember(path, flags, folder);
       running.add(member);
       tellWatchdog();
 
@@ -141,7 +143,7 @@ async function makeFolder(members: number): Promise<Result<string, string>> {
   try {
     const { bavail, bsize } = await statfs(tmpdir());
     if (bavail * bsize < members * MEMBER_BYTES) return fail(fullDiskSentence(members));
-    return ok(await mkdtemp(join(tmpdir(), "raftglass-etcd-")));
+    return ok(await mkdtemp(resolvePath(tmpdir(), "raftglass-etcd-")));
   } catch (error) {
     if (saysDiskIsFull(String(error))) return fail(fullDiskSentence(members));
     return fail(
@@ -150,10 +152,11 @@ async function makeFolder(members: number): Promise<Result<string, string>> {
   }
 }
 
-function runMember(program: string, flags: readonly string[]): MemberProcess {
+function runMember(program: string, flags: readonly string[], cwd: string): MemberProcess {
   // In its own process group, the member doesn't get our Ctrl-C. Killing the group also kills etcd
   // if `program` is a wrapper script.
   const child = spawn(program, flags, {
+    cwd,
     detached: true,
     windowsHide: true,
     stdio: ["ignore", "ignore", "pipe"],

@@ -105,11 +105,19 @@ it("follows a lost write, a freeze, and a kill, and ignores stray requests", asy
   expect((await post(heartbeatOfTerm127)).status).toBe(412);
   expect(JSON.stringify(messages)).not.toContain('"term":127');
 
-  for (const header of ["Trailer: X", "Expect: 100-continue", "Upgrade: h2c"]) {
+  const ask = async (path: string, headers: string): Promise<string> => {
     const socket = connect(Number(new URL(old.place.advertisedUrl).port), "127.0.0.1");
-    socket.write(`GET /version HTTP/1.1\r\nHost: etcd\r\nConnection: close\r\n${header}\r\n\r\n`);
-    expect((await socket.toArray()).join("")).toContain("etcdserver");
+    socket.write(`GET ${path} HTTP/1.1\r\nConnection: close\r\n${headers}\r\n\r\n`);
+    return (await socket.toArray()).join("");
+  };
+
+  for (const header of ["Trailer: X", "Expect: 100-continue", "Upgrade: h2c"]) {
+    expect(await ask("/version", `Host: localhost\r\n${header}`)).toContain("etcdserver");
   }
+
+  expect(await ask("/members", "Host: 127.0.0.1")).toContain("etcd-1");
+  expect(await ask("/members", "Host: other.example")).toMatch(/^HTTP\/1.1 403 /);
+  expect(old.place.peerUrl, "etcd itself has no peer port").toMatch(/^unix:/);
 
   expect(cluster.state().origin?.warning).toBeUndefined();
 });
