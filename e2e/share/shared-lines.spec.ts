@@ -158,6 +158,34 @@ test("a stream's messages are shared by their kinds, and stay whole in the viewe
   expect(whole.filter((text) => !/FAKE-details.*FAKE-payload/s.test(text))).toEqual([]);
 });
 
+test("values in kinds and states are cut everywhere, and the panel says which", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const [first = "", second = "", third = ""] = UUIDS;
+  await raftglass.visit(`?exporter=${exporter.address}&view=both`);
+  await expect(raftglass.health).toContainText("leads");
+  exporter.send(nodechange("update", { uuid: third, state: "inactive|FAKE refused" }));
+  exporter.beat(200, () => [event(second, first, "auth FAKE")]);
+  await expect(page.getByText("auth FAKE").first()).toBeVisible();
+
+  const note = (await share(page)).getByRole("note");
+  await expect(note).toContainText(/"FAKE refused" and "auth FAKE".*hyphenated/);
+  await expect(note).toBeInViewport({ ratio: 0.9 });
+  expect((await outputsOf(page)).join()).not.toContain("FAKE");
+
+  const { graphSvg, sequenceSvg } = shareText.image;
+  const images = [await svgOf(page, graphSvg), await svgOf(page, sequenceSvg)];
+  await sequenceOf(page).fold.uncheck();
+  images.push(await svgOf(page, sequenceSvg));
+  expect(images.join()).not.toContain("FAKE");
+  expect(images.map((svg) => svg.includes("auth α"))).toEqual([true, true, true]);
+
+  await (await share(page)).getByRole("checkbox").check();
+  await expect(note).toBeHidden();
+});
+
 test("images of the sequence and of slow motion name messages by their kinds", async ({
   page,
   raftglass,
@@ -174,7 +202,7 @@ test("images of the sequence and of slow motion name messages by their kinds", a
     nodechange("update", { uuid: second, state: "candidate" }),
     ...voters.map((voter) => event(second, voter, "canvass k=FAKE")),
     later(500),
-    event(voters[0] ?? "", second, "aye k=FAKE"),
+    event(voters[0] ?? "", second, "aye FAKE"),
     later(500),
     nodechange("update", { uuid: second, state: "leader" }),
   );
@@ -184,7 +212,7 @@ test("images of the sequence and of slow motion name messages by their kinds", a
     for (const format of formats) {
       const box = (await share(page)).getByRole("checkbox");
       await box.check();
-      expect(await svgOf(page, format)).toContain("k=FAKE");
+      expect(await svgOf(page, format)).toContain("FAKE");
       await box.uncheck();
       const svg = await svgOf(page, format);
       expect(svg).toMatch(/canvass|aye/);
@@ -195,7 +223,7 @@ test("images of the sequence and of slow motion name messages by their kinds", a
 
   const { sequenceSvg, graphSvg } = shareText.image;
   const election = await svgOf(page, graphSvg);
-  expect(election).toContain(">aye<");
+  expect(election).toContain(">aye α<");
   expect(election).not.toContain("FAKE");
 
   await expectKindsOnly(sequenceSvg);

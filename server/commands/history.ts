@@ -31,7 +31,7 @@ import {
   wholeHistoryOf,
 } from "../../src/diagnosis/core/logs/index.ts";
 import { sourceFreshness } from "../../src/core/stream/failure-detector/index.ts";
-import { shareRecording } from "../../src/core/stream/sharing/index.ts";
+import { CutNames, shareRecording } from "../../src/core/stream/sharing/index.ts";
 import type { HistoryForms } from "../diagnosis/answer/history-forms.ts";
 import { jsonParts, logsJson, recordingJson } from "../diagnosis/answer/history-json.ts";
 import { type ListenFailure, listenToExporters } from "../diagnosis/sources/listen.ts";
@@ -327,8 +327,10 @@ async function save(
   io: Io,
 ): Promise<string | undefined> {
   if (output === undefined) return undefined;
+
+  const cutNames = new CutNames();
   try {
-    const blocks = shareRecording(found.recording(), verbatim);
+    const blocks = shareRecording(found.recording(), verbatim, cutNames);
     const fd = openSync(output, force ? "w" : "wx", verbatim ? OWNER_ONLY : undefined);
     if (verbatim) restrictToOwner(fd);
     const file = createWriteStream(output, { fd });
@@ -338,6 +340,8 @@ async function save(
   }
 
   io.err(`Wrote ${output}. Open it in the page, or play it: raftglass play ${output}`);
+  const cut = cutNames.describe();
+  if (cut !== undefined) io.err(`${cut} To keep all texts, add --verbatim.`);
   return undefined;
 }
 

@@ -15,8 +15,8 @@ async function fileWith(text: string, name = "input"): Promise<string> {
 
 async function written(command: string, input: string, ...flags: string[]) {
   const path = join(await folderOf({}), "out.ndjson");
-  await runCommand([command, input, "--output", path, ...flags]);
-  return { path, text: await readFile(path, "utf8") };
+  const { err } = await runCommand([command, input, "--output", path, ...flags]);
+  return { path, err, text: await readFile(path, "utf8") };
 }
 
 async function modeOf(path: string): Promise<number> {
@@ -92,6 +92,30 @@ describe("a stream", () => {
     expect(text).not.toContain("FAKE");
     expect(text).toMatch(/write-request ….*append-entries/s);
     expect((await written("history", own, "--verbatim")).text).toBe(await readFile(own, "utf8"));
+  });
+
+  it("is shared without the values in its kinds and states, and the sender is told", async () => {
+    const more = [
+      { type: "event", data: { source: "birch", target: "ash", details: "auth FAKE" } },
+      { type: "event", data: { source: "birch", target: "ash", details: "lease-renewal" } },
+      {
+        type: "nodechange",
+        data: { action: "update", node: { uuid: "cedar", state: "inactive|FAKE refused" } },
+      },
+    ];
+    const own = await recorded([
+      ...WRITES_WITH_SECRETS,
+      ...more.map((each) => JSON.stringify(each)),
+    ]);
+
+    const { text, err } = await written("history", own);
+    expect(text).not.toContain("FAKE");
+    expect(text).toMatch(/auth α.*lease-renewal.*inactive\|α… refused/s);
+    expect(unwrapped(err)).toMatch(
+      /in "FAKE refused" and "auth FAKE"\. .* hyphenated .* --verbatim/,
+    );
+    expect((await written("history", own, "--verbatim")).err).not.toContain("placeholders");
+    expect((await runCommand(["history", own, "--markdown"])).out).not.toContain("FAKE");
   });
 
   it("is shared without them by status, while it runs", async () => {

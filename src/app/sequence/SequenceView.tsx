@@ -134,11 +134,9 @@ async function sequenceFile(
   const { composer, input, rows, style } = picture;
   if (format === "svg") {
     const title = sequenceText.fileTitle(sessionTitle(session));
-    // On the time axis, only an arrow's title has its label.
-    const labels = !keepsTexts && { labelAt: () => undefined };
     const svg = rows
       ? rowsSvg(rows.scene, style, title)
-      : sequenceSvg({ ...composer.compose(input), ...labels }, style, title);
+      : sequenceSvg(composer.compose(input), style, title);
     return { name: "raftglass-diagram.svg", file: new Blob([svg], { type: "image/svg+xml" }) };
   }
 

@@ -12,6 +12,7 @@ import {
   rowText,
 } from "../../core/picture/sequence/index.ts";
 import { labelRemoverOf, withoutLabel } from "../../core/history/tell/election-replay/index.ts";
+import { eventLogWithoutTexts } from "../../core/stream/sharing/index.ts";
 import { measuredWidth } from "../graph/paint/index.ts";
 import type { AppState } from "../store/index.ts";
 import { type SequenceTarget, laneTargetUnder } from "./canvas/index.ts";
@@ -33,7 +34,13 @@ export class FoldedView {
     const exporter = input.order.find((uuid) => nodes.get(uuid)?.isExporter);
     const rows = keepsTexts ? view.rows : view.rows.map((row) => rowWithoutLabels(row, state));
     const outlined = view.outlined && rows[view.rows.indexOf(view.outlined)];
-    const scene = composeRows(input, { ...view, rows, outlined, exporter, measure: measuredWidth });
+    const scene = composeRows(keepsTexts ? input : inputWithoutTexts(input), {
+      ...view,
+      rows,
+      outlined,
+      exporter,
+      measure: measuredWidth,
+    });
     if (keepsTexts) {
       this.rows = view.rows;
       this.#scene = scene;
@@ -51,6 +58,10 @@ export class FoldedView {
     if (step !== undefined && !isPause) return { type: "step", step, text };
     return messages ? { type: "arrow", seq: messages.seq, text } : laneTargetUnder(this.#scene, at);
   }
+}
+
+export function inputWithoutTexts(input: SequenceInput): SequenceInput {
+  return { ...input, eventLog: eventLogWithoutTexts(input.eventLog) };
 }
 
 function rowWithoutLabels(row: SequenceRow, { slowMotion }: AppState): SequenceRow {

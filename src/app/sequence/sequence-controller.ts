@@ -26,7 +26,7 @@ import {
 import { type SequenceControls, listenToInput } from "./sequence-input.ts";
 import { SequenceLines } from "./sequence-lines.ts";
 import { sequenceSettings, setFolded } from "./sequence-settings.ts";
-import { FoldedView } from "./folded-view.ts";
+import { FoldedView, inputWithoutTexts } from "./folded-view.ts";
 import { nextEvent } from "./message-step.ts";
 import {
   COUNT_EVERY_MS,
@@ -183,7 +183,8 @@ export class MountedSequence implements SequenceControls {
     const input = this.#input(state, state.session);
     const rows = this.#folded?.compose(input, state, this.window.isFollowing, keepsTexts);
     const { composer } = this.#sequenceOf(state.session);
-    return { composer, input, rows, style: this.#style(state) };
+    const drawn = keepsTexts ? input : inputWithoutTexts(input);
+    return { composer, input: drawn, rows, style: this.#style(state) };
   }
 
   close(): void {

@@ -13,7 +13,7 @@ import { readMetaTag, withParameters } from "../browser/index.ts";
 import { withEachRun, withRun } from "../browser/links.ts";
 import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { captureOf } from "../capture/capture.ts";
-import { forOthers } from "./for-others.ts";
+import { type TextChoice, forOthers } from "./for-others.ts";
 import type { ShareInput } from "./save-files.ts";
 import { sharedReplayParameters } from "../slow-motion/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
@@ -145,7 +145,7 @@ const PENDING: SharedLink = { type: "pending" };
  * every second.
  */
 export function useLink(
-  shared: Pick<ShareInput, "session" | "timeRange" | "title" | "goesOn" | "keepsTexts">,
+  shared: Pick<ShareInput, "session" | "timeRange" | "title" | "goesOn"> & TextChoice,
 ): SharedLink {
   const { session, timeRange, title, goesOn, keepsTexts } = shared;
   const { store } = usePage();
@@ -166,7 +166,7 @@ export function useLink(
     }
     const excerpt = await captureOf(store).excerpt({ from, to, title, loops: true });
     if (excerpt === undefined) return PENDING;
-    const link = await createExcerptLink(await forOthers(excerpt, keepsTexts), page);
+    const link = await createExcerptLink(await forOthers(excerpt, shared), page);
     return sharedLink(link, excerpt.from);
   });
 

@@ -90,7 +90,9 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   // A simulation has no texts but our own.
   const isRun = session.controls !== undefined;
   const keepsTexts = wantsTexts || isRun;
-  const link = useLink({ session, timeRange: range, title, goesOn: timeRange.goesOn, keepsTexts });
+  const [cut, onCut] = useState<string | undefined>(undefined);
+  const { goesOn } = timeRange;
+  const link = useLink({ session, timeRange: range, title, goesOn, keepsTexts, onCut });
 
   // Keep the composer, because it remembers what it has read of the event log.
   const pageLayout = useCallback(() => stage?.layout, [stage]);
@@ -110,8 +112,9 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
     theme,
     name,
     timeRange: range,
-    goesOn: timeRange.goesOn,
+    goesOn,
     keepsTexts,
+    onCut,
   };
 
   const image: ShareInput = { ...shared, title: typed ?? proposedForImage };
@@ -154,6 +157,11 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         onReplay={saveReplayFile}
       />
       <Progress jobs={jobs} />
+      {!keepsTexts && cut !== undefined && (
+        <p className="share-cut small" role="note">
+          {cut}
+        </p>
+      )}
       <p className="small muted">
         {isRun ? shareText.link.holdsRun : shareText.link.holds(keepsTexts)}
       </p>

@@ -14,7 +14,7 @@ import { type ImageComposer, createImageComposer } from "./image-scene.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { exportWithoutQuotes, incidentExportOf } from "./session-report.ts";
 import { filmTimeRange } from "./film.ts";
-import { forOthers } from "./for-others.ts";
+import { type TextChoice, forOthers } from "./for-others.ts";
 import { filmSteps } from "./step-film.ts";
 import { slowMotionWithoutLabels } from "./without-labels.ts";
 import { StoredRecording } from "../files/open/index.ts";
@@ -26,7 +26,7 @@ import { pageFileLoader, recordedRun, saveFile } from "./saving.ts";
 import type { JobControl } from "./use-job.ts";
 
 /** Everything that is needed to create a shared file: the session, and the viewer's choices. */
-export interface ShareInput {
+export interface ShareInput extends TextChoice {
   readonly store: AppStore;
   readonly actions: Actions;
   /** Returns the app's state at the instant that an image shows. */
@@ -41,8 +41,6 @@ export interface ShareInput {
   readonly timeRange: TimeRange;
   /** Whether the time range follows the live view, and so ends now. */
   readonly goesOn: boolean;
-  /** Quoted log lines and the full texts of messages are included. */
-  readonly keepsTexts: boolean;
 }
 
 /**
@@ -136,7 +134,7 @@ async function recordingOf(
   control: JobControl,
   loops: boolean,
 ): Promise<(ReplayRecording & { readonly from: number }) | undefined> {
-  const { store, session, title, name, keepsTexts } = shared;
+  const { store, session, title, name } = shared;
   const timeRange = timeRangeOf(shared);
   const run = session.controls && (await storedRun(session.controls, control));
   if (control.signal.aborted) return undefined;
@@ -144,13 +142,13 @@ async function recordingOf(
   const stored = run ?? session.recording;
   if (name === "all" && stored !== undefined) {
     const from = 0 - (run?.first ?? 0);
-    return forOthers({ title, from, text: await stored.text() }, keepsTexts, control.signal);
+    return forOthers({ title, from, text: await stored.text() }, shared, control.signal);
   }
 
   const excerpt = await captureOf(store).excerpt({ ...timeRange, title, loops }, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
 
-  return forOthers(excerpt, keepsTexts, control.signal);
+  return forOthers(excerpt, shared, control.signal);
 }
 
 async function storedRun(

@@ -9,6 +9,7 @@ const KNOWN_WORDS: ReadonlySet<string> = new Set([
     "reply response resp res result answer ack nack ok yes no not none null nil true false success",
     "grant granted deny denied refuse refused reject rejected accept accepted fail failed failure",
     "error err timeout lost done dropped missed derived status reason outcome idle alive keep",
+    "respond timed out expired overdue stale ignored unreachable undelivered heart beat keepalive",
     "a an the of on with i am me my you your are have has it be will want please here there still",
     "ask asks send sends got received now new",
   ].flatMap((line) => line.split(" ")),

@@ -56,7 +56,12 @@ function proofOf(event: EventMessage): unknown {
 it.each<[unknown, unknown]>([
   ["write-request db/primary FAKE-details", "write-request …"],
   ["mkdir /home/ann", "mkdir …"],
-  ["mkdir photos", "mkdir photos"],
+  ["mkdir photos", "mkdir α"],
+  ["auth swordfish", "auth α"],
+  ["auth:swordfish", "auth:α…"],
+  ["auth swordfish-reply", "auth α-reply"],
+  ["unlink divorce-papers", "unlink α-β"],
+  [{ op: "auth swordfish" }, { op: "auth α" }],
   ["set motd=hello", "set α…=β…"],
   [
     "append-entries prev=40/1 entries=[put y, put z]",
@@ -64,13 +69,13 @@ it.each<[unknown, unknown]>([
   ],
   ["heartbeat to FAKE-host", "heartbeat to …"],
   ["heartbeat term=3 cluster=prod", "heartbeat term=3 α…=β…"],
-  ["heartbeat overdue by 300ms", "heartbeat α… by 01β…"],
+  ["heartbeat late by 300ms", "heartbeat α… by 01β…"],
   ["vote-granted term=2 reason=FAKE", "vote-granted term=2 reason=…"],
   ["vote-granted FAKE=false", "vote-granted α…=false"],
   ["ping elm FAKE 7", "ping elm α… 01…"],
   ["op-7f3a-reply", "op-01α…-reply"],
   ["pay 4111 1111", "pay 01… 02…"],
-  ["put user FAKE", "put user α"],
+  ["put user FAKE", "put α β"],
   ["<password>FAKE</password>", "<α…>β…>"],
   [
     { type: "put", key: "FAKE", pin: 4711, term: 2 },
@@ -87,6 +92,9 @@ it.each<[unknown, unknown]>([
 it.each([
   "heartbeat",
   "tick",
+  "leader-lease-renewal",
+  "Install Snap Shot",
+  "heartbeat overdue",
   "log append-reply",
   "gimme ballot",
   "please vote for me",
@@ -105,6 +113,12 @@ it.each([
 it("gives equal words equal placeholders, and others other ones", () => {
   const details = shared("sync 1 data7", "sync 1 rest", "sync 1 data8", "sync 1 rest");
   expect(details.map(detailsIn)).toEqual(["sync 1 α01…", "sync 1 β…", "sync 1 α02…", "sync 1 β…"]);
+});
+
+it("keeps different kinds apart, and a reply with its call", () => {
+  const frames = shared("leader lease renewal", "leader lease ended", "leader lease renewal-reply");
+  const kinds = frames.map((frame) => read(frame).details);
+  expect(kinds).toEqual(["leader α β", "leader α γ", "leader α β-reply"]);
 });
 
 it("keeps details that were too long to prove anything from proving it", () => {
@@ -129,6 +143,9 @@ it("proves what its source proved, and has no secret, whatever follows the name"
   const details = fc.oneof(
     fc.tuple(name, text).map(([first, rest]) => `${first} term=2${rest}`),
     fc.tuple(name, text).map(([first, rest]) => `${first} to${rest}`),
+    fc
+      .tuple(oneOf("auth|heartbeat|vote-granted"), text)
+      .map(([first, rest]) => `${first} zQ${rest}`),
     fc.tuple(name, fields).map(([type, rest]) => ({ type, ...rest })),
   );
 

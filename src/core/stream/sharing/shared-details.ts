@@ -16,14 +16,16 @@ import {
   withMemberNames,
   withoutUnread,
 } from "../protocol/index.ts";
+import type { CutNames } from "./cut-names.ts";
 import type { MemberNames } from "./member-names.ts";
-import { DROPPED, type Placeholders } from "./placeholders.ts";
+import { DROPPED, Placeholders } from "./placeholders.ts";
 import { UnderstoodWords } from "./understood-words.ts";
 
 /** What one recording's messages share while they are reduced. */
 export interface SharingContext {
   readonly members: MemberNames;
   readonly placeholders: Placeholders;
+  readonly cutNames: CutNames;
 }
 
 /** Returns the `details` to write for an event. */
@@ -33,7 +35,7 @@ export function shareDetails(event: EventMessage, context: SharingContext): unkn
   // A number alone has the kind `number`, whichever it is.
   if (typeof sentDetails === "number") return 0;
 
-  const { members, placeholders } = context;
+  const { members, placeholders, cutNames } = context;
   const names = [members.nameOf(source), members.nameOf(target)];
   const kind = withMemberNames(event, names).details;
   const name = withoutUnread(kind);
@@ -50,6 +52,8 @@ export function shareDetails(event: EventMessage, context: SharingContext): unkn
   if (rewritten === sentDetails) return sentDetails;
 
   const sharedName = words.ofText(name);
+  if (sharedName !== name) cutNames.add(name);
+
   const provesSame = (candidate: unknown): boolean => {
     const read = {
       type: "event",
@@ -68,6 +72,17 @@ export function shareDetails(event: EventMessage, context: SharingContext): unkn
   // Otherwise only the name stays, with a word that nobody can read if the source had one.
   const unread = `${sharedName} ${placeholders.of(DROPPED)}${DROPPED}`;
   return [`${sharedName} ${DROPPED}`, unread, sharedName].find(provesSame) ?? unread;
+}
+
+/** All images of a page have the same placeholders, so that their parts agree. */
+const OF_IMAGES = new Placeholders();
+
+/** Returns a kind as an image for others names it. */
+export function shareKind(kind: string): string {
+  const name = withoutUnread(kind);
+  const rest = kind.slice(name.length);
+  if (isPlainName(name)) return kind;
+  return new UnderstoodWords(name, () => false, OF_IMAGES).ofText(name) + rest;
 }
 
 function raftKindOf(kind: string): string | undefined {

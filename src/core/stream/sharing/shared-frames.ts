@@ -15,10 +15,12 @@ import {
   readExplanation,
   readProblem,
 } from "../protocol/index.ts";
+import { CutNames } from "./cut-names.ts";
 import { MemberNames } from "./member-names.ts";
 import { Placeholders } from "./placeholders.ts";
 import { type SharingContext, shareDetails } from "./shared-details.ts";
 import { sharePayload } from "./shared-payload.ts";
+import { shareState } from "./shared-state.ts";
 import {
   explanationWithoutQuotes,
   problemWithoutQuotes,
@@ -30,11 +32,13 @@ import {
 const REFUSED = JSON.stringify({ type: LEFT_OUT_TYPE });
 
 export class SharedFrames {
-  readonly #context: SharingContext = {
-    members: new MemberNames(),
-    placeholders: new Placeholders(),
-  };
+  readonly #context: SharingContext;
   readonly #hasher = new CommandHasher();
+  #origin: Origin | undefined;
+
+  constructor(cutNames = new CutNames()) {
+    this.#context = { members: new MemberNames(), placeholders: new Placeholders(), cutNames };
+  }
 
   /** Returns the frame to share. Call it with the stream's frames in their order. */
   share(wire: string): string {
@@ -51,9 +55,12 @@ export class SharedFrames {
 
     const diagnosis = shareDiagnosis(message);
     if (message.type === "nodechange") {
+      this.#context.members.add(message.node);
       return { ...message, ...diagnosis, node: this.#shareNode(message.node) };
     }
 
+    this.#origin = message.origin ?? this.#origin;
+    for (const node of message.nodes) this.#context.members.add(node);
     const nodes = message.nodes.map((node) => this.#shareNode(node));
     const origin = message.origin && { origin: shareOrigin(message.origin) };
     return { ...message, ...diagnosis, nodes, ...origin };
@@ -69,10 +76,10 @@ export class SharedFrames {
   }
 
   #shareNode(node: NodeReport): NodeReport {
-    this.#context.members.add(node);
+    const state = node.state && { state: shareState(node.state, this.#origin, this.#context) };
     // Empty facts come from a number that is too low, and only such a number decodes to them.
     const hasEmptyFacts = node.raft !== undefined && Object.keys(node.raft).length === 0;
-    return hasEmptyFacts ? { ...node, raft: { term: -2 } } : node;
+    return { ...node, ...state, ...(hasEmptyFacts && { raft: { term: -2 } }) };
   }
 }
 

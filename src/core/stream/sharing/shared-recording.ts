@@ -13,6 +13,7 @@ import {
   redactRecording,
   withMaker,
 } from "../recording/index.ts";
+import type { CutNames } from "./cut-names.ts";
 import { DROPPED } from "./placeholders.ts";
 import { SharedFrames } from "./shared-frames.ts";
 import { statusWithoutQuotes } from "./without-quotes.ts";
@@ -20,9 +21,14 @@ import { statusWithoutQuotes } from "./without-quotes.ts";
 /**
  * Yields the parts of a recording as they are shared. Each part must be whole lines. With
  * `keepsTexts`, only recognised secrets are masked. They are masked otherwise too, as in a label.
+ * `cutNames` collects the kinds and remarks that lose a word.
  */
-export function* shareRecording(parts: Iterable<string>, keepsTexts: boolean): Generator<string> {
-  const frames = new SharedFrames();
+export function* shareRecording(
+  parts: Iterable<string>,
+  keepsTexts: boolean,
+  cutNames?: CutNames,
+): Generator<string> {
+  const frames = new SharedFrames(cutNames);
   let explicitOrigins = false;
   const share = (wire: string): string => frames.share(explicitOrigins ? wire : withMaker(wire));
 

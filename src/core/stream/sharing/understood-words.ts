@@ -1,14 +1,14 @@
 /**
- * Rewrites the words of one event's `details`. Its name stays, and so do known words, members' names
- * and Raft's numbers: `heartbeat term=3 cluster=prod` becomes `heartbeat term=3 α…=β…`.
+ * Rewrites the words of one event's `details`, or of a remark. The first word of its name stays, and
+ * so do known words, members' names and Raft's numbers:
+ * `heartbeat term=3 cluster=prod` becomes `heartbeat term=3 α…=β…`.
  */
 import { isObject } from "../../base/index.ts";
+import { knownKindOf } from "../protocol/index.ts";
 import { isKnownWord } from "./known-words.ts";
 import { CHUNK } from "./member-names.ts";
 import { DROPPED, type Placeholders } from "./placeholders.ts";
 
-/** So many words of a name stay. In `put user alice`, the rest is more likely a value. */
-const NAME_WORDS = 2;
 /** Matches a kind that is a name, and not just the form of a text without one. */
 const NAME = /^\/?\p{L}[\p{L}\p{M}\d_./ :-]*$/u;
 /** No name, vote or reply is read from later characters. */
@@ -32,7 +32,10 @@ export class UnderstoodWords {
     this.#isMember = isMember;
     this.#placeholders = placeholders;
     this.#nameChunks = NAME.test(name) ? (name.match(CHUNK) ?? []) : [];
-    this.#nameWords = new Set(this.#nameChunks.slice(0, NAME_WORDS).join(" ").match(WORD));
+
+    // A later word may be a value, as in `auth swordfish`, unless the whole spells one of our kinds.
+    const kept = knownKindOf(name) === undefined ? this.#nameChunks[0] : name;
+    this.#nameWords = new Set(kept?.match(WORD));
   }
 
   /** Rewrites any JSON. A number stays if its field's name does. */

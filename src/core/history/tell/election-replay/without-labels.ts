@@ -1,14 +1,16 @@
 /** Words a replay's steps for an image that others will see: each message goes by its kind alone. */
 import { memoizeWeak } from "../../../base/index.ts";
+import { shareKind } from "../../../stream/sharing/index.ts";
 import type { Replay, ReplayStep } from "./replay.ts";
 import { quote } from "./step-text.ts";
 
-/** Returns a function that removes the labels from one of the replay's steps, and from its words. */
+/** Returns a function that removes labels and unknown words from a step's messages and sentences. */
 export const labelRemoverOf = memoizeWeak((replay: Replay): ((step: ReplayStep) => ReplayStep) => {
   const kinds = new Map<string, string>();
   const collect = ({ messages, parts = [] }: ReplayStep): void => {
     for (const { label, details } of messages) {
-      if (label !== undefined) kinds.set(quote(label), quote(details));
+      const kind = quote(shareKind(details));
+      kinds.set(quote(details), kind).set(quote(label ?? details), kind);
     }
     for (const part of parts) collect(part);
   };
@@ -16,7 +18,7 @@ export const labelRemoverOf = memoizeWeak((replay: Replay): ((step: ReplayStep) 
 
   const reword = (text: string): string =>
     text.includes("“")
-      ? [...kinds].reduce((rest, [label, kind]) => rest.replaceAll(label, () => kind), text)
+      ? [...kinds].reduce((rest, [sent, kind]) => rest.replaceAll(sent, () => kind), text)
       : text;
 
   return memoizeWeak((step: ReplayStep): ReplayStep => ({
@@ -29,8 +31,9 @@ export const labelRemoverOf = memoizeWeak((replay: Replay): ((step: ReplayStep) 
   }));
 });
 
-export function withoutLabel<Sent extends { readonly label?: string | undefined }>(
-  sent: Sent,
-): Sent {
-  return sent.label === undefined ? sent : { ...sent, label: undefined };
+/** Returns a message without its label, and without the unknown words of its kind. */
+export function withoutLabel<
+  Sent extends { readonly details: string; readonly label?: string | undefined },
+>(sent: Sent): Sent {
+  return { ...sent, details: shareKind(sent.details), label: undefined };
 }
