@@ -20,6 +20,7 @@ export type Parameter =
   | "sample"
   | "election"
   | "write"
+  | "request"
   | "step"
   | "embed"
   | "time"
@@ -71,6 +72,7 @@ export function readAddress(href = window.location.href) {
     sample: parameter("sample"),
     election: parameter("election"),
     write: entryIn(parameter("write")),
+    request: parameter("request"),
     step: stepIn(parameter("step")),
     isEmbedded: parameter("embed") !== undefined,
     /** Whether an embedded page shows the time bar, which it hides by default. */

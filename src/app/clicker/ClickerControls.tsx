@@ -39,6 +39,7 @@ export function NextStop({ clicker }: { clicker: Clicker }) {
 }
 
 function nameOf(stop: Stop, { session, cluster }: AppState): string | undefined {
+  if (stop.type === "request") return text.request;
   if (stop.type !== "election") return text[stop.type](stop.entry.index);
   return session && text.election(memberNames(session, cluster)(stop.election.winner ?? ""));
 }

@@ -6,6 +6,7 @@ export const clickerText = {
   next: (stop: string, more: number) => `Next: ${stop}${more > 0 ? ` (+${more})` : ""}`,
   election: (winner: string) => `${winner}’s election`,
   write: (index: number) => `a write, entry ${index}`,
+  request: "a write",
   "lost write": (index: number) => `a lost write, entry ${index}`,
   blank: "Blank screen",
   show: "Show the picture again",

@@ -6,6 +6,7 @@ import {
   leaveSlowMotion,
   sessionElections,
   watchElection,
+  watchRequest,
   watchWrite,
   withWrites,
 } from "../slow-motion/index.ts";
@@ -143,6 +144,9 @@ export class Clicker {
       const all = session ? sessionElections(session) : [];
       watchElection(store, all.findLast((each) => isSameWin(each, stop.election)) ?? stop.election);
       pause();
+    } else if (stop.type === "request") {
+      watchRequest(store, stop.at);
+      pause();
     } else {
       withWrites(store, () => {
         watchWrite(store, stop.entry);
@@ -167,6 +171,7 @@ function isReplayOf(stop: Stop, { replay }: SlowMotion): boolean {
   if (stop.type === "election") {
     return replay.type === "election" && isSameWin(replay.span, stop.election);
   }
+  if (stop.type === "request") return replay.type === "request" && replay.at === stop.at;
   const { index, term } = stop.entry;
   return replay.type === "write" && replay.entry.index === index && replay.entry.term === term;
 }

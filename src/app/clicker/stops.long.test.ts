@@ -24,7 +24,7 @@ test("a lecture on five pfsd daemons stops at each win and write, and at nothing
       told.push(
         stop.type === "election"
           ? `${nameOf(stop.election.winner ?? "")} wins term ${stop.election.leadership?.term}`
-          : `${stop.type} ${stop.entry.index} of term ${stop.entry.term}`,
+          : `${stop.type} ${"entry" in stop && `${stop.entry.index} of term ${stop.entry.term}`}`,
       );
     }
   }

@@ -5,21 +5,30 @@
  *   are none of their own.
  * - A client's write is a stop once it is committed, unless it continues a burst.
  * - A lost write is a stop once it is overwritten, and conflicts with a committed entry.
+ * - If the source reports no log, a write request is a stop once the leader's calls follow it,
+ *   unless it continues a burst.
  *
- * Writes are stops only while the logs are drawn as cells, which those of a busy cluster are not.
+ * Entries are stops only while the logs are drawn as cells, which those of a busy cluster are not.
  */
 import type { Instant } from "../../core/base/index.ts";
 import { BURST_PAUSE_MS } from "../../core/history/detect/replicated-log/index.ts";
 import { type Election, wasWatched } from "../../core/history/explain/index.ts";
 import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import type { EntryId, TermRun, WriteFacts } from "../../core/stream/replicated-log/index.ts";
-import { isClientWrite, replayOf, sessionElections } from "../slow-motion/index.ts";
+import {
+  findRecentBurst,
+  isClientWrite,
+  replayOf,
+  requestReplayOf,
+  sessionElections,
+} from "../slow-motion/index.ts";
 import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 
-/** `at` is when the outcome showed. */
+/** `at` is when the outcome showed, or a request was received. */
 export type Stop =
   | { readonly type: "election"; readonly at: Instant; readonly election: Election }
+  | { readonly type: "request"; readonly at: Instant }
   | { readonly type: "write" | "lost write"; readonly at: Instant; readonly entry: EntryId };
 
 /** A write is looked for among this many entries, since a no-op or a new member may come first. */
@@ -32,18 +41,24 @@ export class StopFinder {
   readonly #termsWithLoss = new Set<number>();
   #commitIndex: number;
   #lastWriteAt: number;
+  #lastRequestAt: Instant;
 
   constructor(session: Session, since: Instant) {
     const newest = replicatedLogOf(session).logsAt(since).committed.at(-1);
     const write = newest && findWrite(session, newest, newest.last);
     this.#since = since;
+    this.#lastRequestAt = since;
     this.#commitIndex = newest?.last ?? 0;
     this.#lastWriteAt = write?.committed?.at ?? -Infinity;
   }
 
   /** The stops up to `now` that no earlier call has returned, the oldest first. */
   take(session: Session, now: Instant): readonly Stop[] {
-    const writes = [...this.#takeLoss(session, now), ...this.#takeCommit(session, now)];
+    const writes = [
+      ...this.#takeLoss(session, now),
+      ...this.#takeCommit(session, now),
+      ...this.#takeRequest(session, now),
+    ];
     return [...this.#takeElections(session, now), ...writes].toSorted((a, b) => a.at - b.at);
   }
 
@@ -75,6 +90,16 @@ export class StopFinder {
 
     const at = write?.committed?.at;
     return write && at !== undefined && at > this.#since ? [stopOf("write", write, at)] : [];
+  }
+
+  #takeRequest(session: Session, now: Instant): readonly Stop[] {
+    const at = findRecentBurst(session, now)?.first.at;
+    if (at === undefined || at <= this.#lastRequestAt) return [];
+
+    // Its calls may be still to come.
+    const replay = requestReplayOf(session, at);
+    if (replay !== undefined || now - at >= BURST_PAUSE_MS) this.#lastRequestAt = at;
+    return replay ? [{ type: "request", at }] : [];
   }
 
   /** The lost writes of a term are the end of its leader's log, and so one stop. */

@@ -24,7 +24,7 @@ export function unfoldedStepIndex({ replay: { steps }, step }: Place): number | 
  * contains this step is left unfolded, unless the step is its first and `isUnfolded` is false.
  */
 export function foldAround(replay: Replay, index: number | undefined, isUnfolded = false): Place {
-  if (replay.type === "write") return { replay, step: index ?? 0 };
+  if (replay.type !== "election") return { replay, step: index ?? 0 };
   const { folded } = replay;
   const singles = singlesOf(folded);
   const single = singles[Math.min(index ?? -1, singles.length - 1)];
@@ -44,7 +44,7 @@ export function foldAround(replay: Replay, index: number | undefined, isUnfolded
 /** Whether the step in view stands for several, or is one of several that were unfolded. */
 export function foldingOf({ replay, step }: Place): "folded" | "unfolded" | undefined {
   const shown = replay.steps[step];
-  if (replay.type === "write" || shown === undefined) return undefined;
+  if (replay.type !== "election" || shown === undefined) return undefined;
   if (!replay.folded.includes(shown)) return "unfolded";
   return (shown.parts?.length ?? 0) > 1 ? "folded" : undefined;
 }
@@ -53,7 +53,7 @@ export function foldingOf({ replay, step }: Place): "folded" | "unfolded" | unde
 export function toggleFolding(place: Place): Place {
   const { replay, step } = place;
   const shown = replay.steps[step];
-  if (replay.type === "write" || shown === undefined) return place;
+  if (replay.type !== "election" || shown === undefined) return place;
   const whole = replay.folded.findIndex(({ parts }) => parts?.includes(shown));
   return whole < 0
     ? foldAround(replay, unfoldedStepIndex(place), true)

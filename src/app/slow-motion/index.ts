@@ -9,12 +9,14 @@ export {
 } from "./WatchButton.tsx";
 export { followReplayLinks, sharedReplayParameters, whenRead } from "./replay-links.ts";
 export { findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
+export { findLastRequest, findRecentBurst, requestReplayOf } from "./requests.ts";
 export { type UncommittedWrite, findUncommittedWrite, isClientWrite } from "./uncommitted-write.ts";
 export {
   leaveSlowMotion,
   replayOf,
   sessionElections,
   watchElection,
+  watchRequest,
   watchWrite,
   withWrites,
 } from "./slow-motion.ts";

@@ -23,10 +23,10 @@ import { replicatedLogOf } from "../store/replicated-log.ts";
 import { memberNames } from "../ui/session-history.ts";
 
 /** The summary mentions a write or a snapshot for this long after it last changed a log. */
-const NEWS_MS = 60_000;
+export const NEWS_MS = 60_000;
 
 /** A sentence about what happened to the logs at `at`. */
-interface LogNews {
+export interface LogNews {
   readonly lead: string;
   readonly rest: string;
   /** The news in a few words. */
@@ -34,6 +34,8 @@ interface LogNews {
   readonly at: Instant;
   /** The write that slow motion can follow. A snapshot has none. */
   readonly entry?: EntryId;
+  /** When the request was received that slow motion can follow, if the source reports no log. */
+  readonly request?: Instant;
   readonly isAboutEntry?: true;
 }
 

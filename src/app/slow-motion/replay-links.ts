@@ -16,9 +16,16 @@ import type { Actions, Session, AppState, AppStore } from "../store/index.ts";
 import { freshStartOf } from "../afresh/fresh-start.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 import { singlesOf, unfoldedStepIndex } from "./folding.ts";
+import { findLinkedRequest, requestReplayOf } from "./requests.ts";
 import { hasReached, linkClock, nameSteps } from "./step-links.ts";
 import type * as Writes from "./writes.ts";
-import { sessionElections, watchElection, watchWrite, withWrites } from "./slow-motion.ts";
+import {
+  sessionElections,
+  watchElection,
+  watchRequest,
+  watchWrite,
+  withWrites,
+} from "./slow-motion.ts";
 import { ELECTION_SAMPLE, LOST_ENTRY, PARTITION_SAMPLE, type Sample, isSample } from "./samples.ts";
 
 interface LinkedPage {
@@ -34,11 +41,12 @@ const TOLERANCE_MS = 50;
  */
 const LIVE_TOLERANCE_MS = 5_000;
 
-const NO_REPLAY = { election: undefined, write: undefined, step: undefined };
+const NO_REPLAY = { election: undefined, write: undefined, request: undefined, step: undefined };
 
 /**
- * The URL parameters of the current replay. A write is identified by its entry, and an election by
- * when it ended. `start` is the instant at which the linked recording begins.
+ * The URL parameters of the current replay. A write is identified by its entry, or else by the time
+ * of its request, and an election by when it ended. `start` is the instant at which the linked
+ * recording begins.
  */
 function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (session === undefined || slowMotion === undefined) return NO_REPLAY;
@@ -48,6 +56,7 @@ function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (replay.type === "write") {
     return { ...NO_REPLAY, write: `${replay.entry.index}-${replay.entry.term}`, step };
   }
+  if (replay.type === "request") return { ...NO_REPLAY, request: `${clock(replay.at)}`, step };
   const { from, to = from } = replay.span;
   return { ...NO_REPLAY, election: `${clock(to)}`, step };
 }
@@ -66,7 +75,7 @@ export function followReplayLinks(page: LinkedPage, savedQuery = ""): void {
   const openLinked = (href: string): void => {
     stopWaiting?.();
     const address = readAddress(href);
-    const { election, write, step } = address;
+    const { election, write, request, step } = address;
     const { slowMotion, session } = store.getState();
     if (slowMotion !== undefined) return;
 
@@ -84,6 +93,8 @@ export function followReplayLinks(page: LinkedPage, savedQuery = ""): void {
       void openSample(page, sample, link);
     } else if (sample || (election ?? write) !== undefined) {
       stopWaiting = watchLinked(page, link);
+    } else if (request !== undefined) {
+      stopWaiting = watchLinkedRequest(store, Number(request), step);
     }
   };
 
@@ -180,6 +191,21 @@ function watchLinkedWrite(store: AppStore, entry: EntryId, step: StepLink | unde
     }
 
     watchWrite(store, entry, step);
+    return true;
+  });
+}
+
+function watchLinkedRequest(store: AppStore, time: number, step: StepLink | undefined) {
+  return whenRead(store, (session) => {
+    const at = findLinkedRequest(session, time);
+    const last = at === undefined ? undefined : requestReplayOf(session, at)?.steps.at(-1);
+    if (last === undefined) {
+      updateAddress(NO_REPLAY);
+    } else if (session.name.type === "recording") {
+      session.playhead?.seek(last.at);
+    }
+
+    watchRequest(store, at, step);
     return true;
   });
 }

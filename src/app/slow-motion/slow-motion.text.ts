@@ -8,6 +8,7 @@ export const slowMotionText = {
   gone: "That election can't be replayed: this source no longer has its messages.",
   writeGone: (index: number) =>
     `Entry ${index} can't be replayed: this source doesn't have its messages.`,
+  requestGone: "That write can't be replayed: this source doesn't have its messages.",
   place: (step: number, count: number) => `step ${step} of ${count}`,
   steps: "Steps",
   previous: "Previous step",

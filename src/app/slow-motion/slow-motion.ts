@@ -1,4 +1,5 @@
 /** Starts, plays and ends the slow motion of an election or a write of the open source. */
+import type { Instant } from "../../core/base/index.ts";
 import type { Election } from "../../core/history/explain/index.ts";
 import {
   type ElectionReplay,
@@ -12,6 +13,7 @@ import { pageText } from "../ui/page.text.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { type Session, type AppStore, sessionHistory } from "../store/index.ts";
 import { foldAround, foldingOf, unfoldedStepIndex } from "./folding.ts";
+import { requestReplayOf } from "./requests.ts";
 import { findStep, linkClock, numberAcrossGaps } from "./step-links.ts";
 import type * as Writes from "./writes.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
@@ -81,6 +83,14 @@ export function watchWrite(store: AppStore, entry: EntryId, step?: StepLink): vo
   });
 }
 
+/** Replays the write whose request was received at this instant. */
+export function watchRequest(store: AppStore, at: Instant | undefined, step?: StepLink): void {
+  const { session, showError } = store.getState();
+  const replay = session && at !== undefined ? requestReplayOf(session, at) : undefined;
+  if (replay === undefined) return showError(slowMotionText.requestGone);
+  play(store, replay, step);
+}
+
 /**
  * Rebuilds an unfinished replay with the messages that have arrived since. The election or write
  * may still be going on, and votes may be reported after the win.
@@ -88,6 +98,13 @@ export function watchWrite(store: AppStore, entry: EntryId, step?: StepLink): vo
 export function updateReplay(store: AppStore): void {
   const { session, slowMotion } = store.getState();
   if (session === undefined || slowMotion === undefined || slowMotion.replay.isComplete) return;
+
+  if (slowMotion.replay.type === "request") {
+    // There is none if another request has come to overlap it.
+    const replay = requestReplayOf(session, slowMotion.replay.at);
+    store.getState().replaceReplay(replay ?? { ...slowMotion.replay, isComplete: true });
+    return;
+  }
 
   if (slowMotion.replay.type === "write") {
     const { entry, steps } = slowMotion.replay;

@@ -58,7 +58,8 @@ function writeLabels(board: Board, step: ReplayStep, arrows: readonly StepArrow[
 
     // “entries 3–6, lost” would say that the entries are lost, not just this message.
     const text = isLost ? `${meaning}, ${step.write ? "not delivered" : "lost"}` : meaning;
-    if (said.has(text) && !(isReply && step.messages.length <= FEW)) continue;
+    const isAnswer = step.kind === "write" ? isReply && vote !== undefined : isReply;
+    if (said.has(text) && !(isAnswer && step.messages.length <= FEW)) continue;
 
     const size = vote === undefined ? detailSizeOf(board.size) : board.size;
     const labelled =

@@ -7,7 +7,7 @@ import type { RebuiltLogs } from "./rebuild-logs.ts";
 /** Writes that follow each other within this time are one burst. */
 export const BURST_PAUSE_MS = 3_000;
 /** Writes that go on for longer are the cluster's usual load. */
-const LONGEST_MS = 5_000;
+export const LONGEST_BURST_MS = 5_000;
 
 export class Bursts {
   newest: SettledWrites | undefined;
@@ -36,7 +36,7 @@ export class Bursts {
     this.#activeAt = at;
     const begun = !isAfterPause && this.newest?.term === term ? this.newest.index : undefined;
     const index = begun ?? Math.max(first, before + 1);
-    const isBurst = last > before && at - this.#beganAt <= LONGEST_MS;
+    const isBurst = last > before && at - this.#beganAt <= LONGEST_BURST_MS;
     this.newest = isBurst ? { index, last, term, at } : undefined;
   }
 }

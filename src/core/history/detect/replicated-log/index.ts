@@ -1,2 +1,2 @@
-export { BURST_PAUSE_MS } from "./bursts.ts";
+export { BURST_PAUSE_MS, LONGEST_BURST_MS } from "./bursts.ts";
 export { JournalLogHistory } from "./log-history.ts";

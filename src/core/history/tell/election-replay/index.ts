@@ -3,6 +3,7 @@ export {
   type Refusal,
   type Replay,
   type ReplayStep,
+  type RequestReplay,
   type RoleChange,
   type StepMessage,
   type VoteOutcome,

@@ -177,7 +177,7 @@ export interface ReplaySection {
   readonly reason: string;
 }
 
-export type Replay = ElectionReplay | WriteReplay;
+export type Replay = ElectionReplay | WriteReplay | RequestReplay;
 
 export interface ElectionReplay extends ReplaySteps {
   readonly type: "election";
@@ -195,6 +195,13 @@ export interface WriteReplay extends ReplaySteps {
   readonly type: "write";
   readonly entry: EntryId;
   readonly outcome: "committed" | "lost" | "open";
+}
+
+/** A write of a source that reports no log, of which only the messages are known. */
+export interface RequestReplay extends ReplaySteps {
+  readonly type: "request";
+  /** When its `write-request` was received. */
+  readonly at: Instant;
 }
 
 interface ReplaySteps {
