@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { folderOf } from "../../../tests/support/server/temporary.ts";
 import { followTargetOf } from "./follow-files.ts";
-import { logsAmong } from "./files/rotation-names.ts";
+import { logsAmong } from "../../../src/diagnosis/core/logs/index.ts";
 
 describe("the files of one log", () => {
   it.each([

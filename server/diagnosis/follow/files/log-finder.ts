@@ -1,10 +1,13 @@
 /** Finds the logs under the given paths, repeatedly, and reports what it skips. */
 import { displayText } from "../../../../src/core/base/index.ts";
 import { PieceDecoder, encodingRefusal } from "../../../../src/core/inputs/index.ts";
-import { looksLikeLog } from "../../../../src/diagnosis/core/logs/index.ts";
+import {
+  hasLogEnding,
+  logsAmong,
+  looksLikeLog,
+} from "../../../../src/diagnosis/core/logs/index.ts";
 import { type FileAccess, FileError, orFileError } from "./file-access.ts";
 import { contentOf, isBinary } from "./file-content.ts";
-import { hasLogEnding, logsAmong } from "./rotation-names.ts";
 
 /** The paths of each log's files, oldest first, by the path of the log. */
 type FoundLogs = Map<string, readonly string[]>;

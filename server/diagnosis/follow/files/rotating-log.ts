@@ -9,7 +9,7 @@ import {
   stampOf,
 } from "./file-access.ts";
 import { contentOf, isBinary } from "./file-content.ts";
-import { logsAmong } from "./rotation-names.ts";
+import { logsAmong } from "../../../../src/diagnosis/core/logs/index.ts";
 import { LogSegment } from "./log-segment.ts";
 
 /** What the logs of one machine share. */

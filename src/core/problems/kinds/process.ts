@@ -10,6 +10,7 @@ const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | und
     "see if the machine still has that address, and what the name in its URL resolves to",
     () => "ip -brief address",
   ],
+  [/(?:bind|socketexception).*permission denied/, "see if the server's user may open that port"],
   [
     /permission denied|not permitted|listing data dir/,
     "see if the server's user may use that file, and the data folder",
@@ -61,6 +62,7 @@ const CHECKS: readonly (readonly [RegExp, string, ((found: Case) => string | und
     "see why etcd didn't answer in time: a slow disk, or no majority",
     () => "iostat -x 1 5",
   ],
+  [/^[\w$]+(?:Exception|Error)(?::|$)/, "read the stack trace below that line"],
 ];
 
 /**
@@ -88,7 +90,10 @@ export const CRASH: KindOfProblem = {
     return { brief: `${who} crashed`, label: "crashed", sentence };
   },
   next(found) {
-    const [, check, command] = CHECKS.find(([words]) => words.test(found.detail ?? "")) ?? [];
+    // Go writes the system's errors in small letters, and Java with a capital.
+    const error = found.detail ?? "";
+    const [, check, command] =
+      CHECKS.find(([words]) => words.test(error) || words.test(error.toLowerCase())) ?? [];
     if (check !== undefined) return step(`On ${found.who}, ${check}.`, command?.(found));
     if (found.detail === "at start") {
       return step(`Look for an error in the log of ${found.who}, just after it closed its ports.`);

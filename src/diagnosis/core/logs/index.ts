@@ -18,6 +18,7 @@ export {
 export { stepsBackNotes } from "./place/clocks/steps-back.ts";
 export type { LogMember } from "./place/members/members.ts";
 export { fileName, unreadSentence } from "./read/unread-lines.ts";
+export { hasLogEnding, logsAmong } from "./read/rotation-names.ts";
 export { unwrap } from "./read/wrappers/unwrap.ts";
 export { diagnosisOf } from "./causes/log-problems.ts";
 export {

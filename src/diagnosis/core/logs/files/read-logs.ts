@@ -8,6 +8,7 @@ import {
   bundleWeightOf,
 } from "../../../../core/inputs/index.ts";
 import { exceededLimit } from "../place/members/cluster-limits.ts";
+import { rotationsOf } from "../read/later-files.ts";
 import { LogReader, type ReadLogs } from "../read/log-reader.ts";
 import { looksLikeLog } from "../read/looks-like-log.ts";
 import { logProbe } from "../read/members-logs.ts";
@@ -73,17 +74,21 @@ export async function readLogs(
   const mostFacts = Math.min(FACTS_LIMIT, room);
   const files = new Set<string>();
   const probe = logProbe(year);
+  const withFacts = new Set<string>();
+  const skippedEnds = new Map<string, Uint8Array>();
   let others = 0;
   for await (const text of opened.texts) {
     const { name, file = name } = text;
     const before = reader.factsFound;
     const packed = await ahead?.take(file);
     const open = (): TextSink => reader.open(name, true);
+    const skip = (end: Uint8Array): unknown => skippedEnds.set(name, end);
     files.add(name);
 
     try {
       if (packed === undefined) {
-        await readText(reader, others < OTHERS_READ ? open() : sieve(probe, open), text, options);
+        const sink = others < OTHERS_READ ? open() : sieve(probe, open, skip);
+        await readText(reader, sink, text, options);
       } else {
         reader.absorb(packed);
       }
@@ -94,8 +99,17 @@ export async function readLogs(
     }
 
     if (reader.weight > mostFacts) throw new InputError(name, tooManyText(mostFacts), "limit");
-    if (reader.factsFound === before) others += bundleWeightOf(name);
+    if (reader.factsFound === before) {
+      others += bundleWeightOf(name);
+    } else {
+      withFacts.add(name);
+    }
     onRead?.(name, reader.factsFound > before);
+  }
+
+  for (const name of rotationsOf(withFacts, [...files]).keys()) {
+    const end = skippedEnds.get(name);
+    if (end !== undefined) reader.addEnd(name, end);
   }
 
   const isUndated = reader.takeUndated();
@@ -204,6 +218,8 @@ export function noRaftText(
 /** `sieve` buffers at most this many bytes. A longer text is always read. */
 const HELD_BYTES = 64_000_000;
 const PROBED_BYTES = 262_144;
+/** How much is kept of the end of a skipped text. */
+const END_BYTES = 4_000;
 const LINE_END = 10;
 
 type TextSink = ReturnType<LogReader["open"]>;
@@ -211,9 +227,13 @@ type TextSink = ReturnType<LogReader["open"]>;
 /**
  * Skips a text that doesn't look like a member's log. It buffers the text, and calls `open` only
  * once `probe` accepts some lines. A support bundle has thousands of texts, and probing one is many
- * times cheaper than reading it.
+ * times cheaper than reading it. `skip` gets the last whole lines of a text that is not opened.
  */
-function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): TextSink {
+function sieve(
+  probe: (lines: Uint8Array) => boolean,
+  open: () => TextSink,
+  skip: (end: Uint8Array) => void,
+): TextSink {
   const held: Uint8Array[] = [];
   let length = 0;
   let rest: Uint8Array = new Uint8Array();
@@ -248,7 +268,11 @@ function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): Tex
       }
     },
     end() {
-      if (sink || (rest.length > 0 && shows(Uint8Array.of(LINE_END)))) opened().end();
+      if (sink || (rest.length > 0 && shows(Uint8Array.of(LINE_END)))) return opened().end();
+
+      const end = joinBytes(held.map((part) => part.subarray(-END_BYTES))).subarray(-END_BYTES);
+      const from = length > END_BYTES ? end.indexOf(LINE_END) + 1 : 0;
+      skip(end.slice(from, end.lastIndexOf(LINE_END) + 1));
     },
   };
 }

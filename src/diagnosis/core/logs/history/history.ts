@@ -164,7 +164,12 @@ function leftOutOf(
     ({ fact }) => fact.type === "role" || members.all.length === 0,
   );
   const mixedFiles = [...new Set([...facts, ...unowned].map(({ file }) => file))];
-  const used = new Set([...usedFiles, ...signs.map(({ file }) => file), ...mixedFiles]);
+  const used = new Set([
+    ...usedFiles,
+    ...logs.laterFiles,
+    ...signs.map(({ file }) => file),
+    ...mixedFiles,
+  ]);
   const unusedFiles = logs.files.filter((file) => !used.has(file));
   const mixedNotes = mixedFiles.map((file) => {
     const own = members.unowned.filter((each) => each.file === file);

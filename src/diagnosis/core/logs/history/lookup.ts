@@ -34,6 +34,7 @@ import { majorityAmong } from "./majority.ts";
  * An event that can be looked up. M and W stand for members' names.
  * - `start M`: M's process starts. `start` alone means any member.
  * - `joins M`: M leads, or names its leader.
+ * - `told M`: M logs that gossip has announced a new leader.
  * - `alone M`: M has no leader.
  * - `follower M`: M becomes a follower.
  * - `heard M`: any other member hears from M.
@@ -47,7 +48,7 @@ import { majorityAmong } from "./majority.ts";
 export type Happening =
   | "start"
   | `${"start" | "joins" | "alone" | "follower" | "heard" | "connects"} ${string}`
-  | `${"writes" | "complains" | "absent" | "links"} ${string}`
+  | `${"writes" | "complains" | "absent" | "links" | "told"} ${string}`
   | `hears ${string} ${string}`;
 
 /**
@@ -237,6 +238,10 @@ export class Lookup {
     }
 
     if (kind === "complains") return signs.filter(({ by }) => by === who);
+    if (kind === "told") {
+      return signs.filter(({ by, sign }) => by === who && sign.kind === "leads" && sign.detail);
+    }
+
     const one = members.find(({ name }) => name === who);
     if (one === undefined) return [];
 

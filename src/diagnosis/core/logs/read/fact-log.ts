@@ -85,7 +85,7 @@ export class FactLog {
     const known = found?.facts?.length ? found.system : this.#writers.get(writer);
     let facts = found?.facts ?? NO_FACTS;
     if (isCut) facts = survivorsOfCut(facts);
-    const told = findSigns(candidate, facts, known);
+    const told = withCause(findSigns(candidate, facts, known), candidate.cause);
     const system = known ?? this.#guessSystem(writer, found, told);
 
     if (told !== undefined) {
@@ -267,6 +267,15 @@ function findSigns(
   }
 
   return told;
+}
+
+/** Quotes a crash by the root `cause` in its stack trace, since the fatal line rarely has one. */
+function withCause(told: LineSigns | undefined, cause: string | undefined): LineSigns | undefined {
+  if (cause === undefined || told === undefined) return told;
+  const signs = told.signs.map((sign) =>
+    sign.kind === "crash" ? { ...sign, detail: cause } : sign,
+  );
+  return { ...told, signs, said: `${told.said} … ${cause}` };
 }
 
 /** Drops the signs whose peer's name was damaged when the line was cut off. */

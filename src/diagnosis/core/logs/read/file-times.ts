@@ -78,12 +78,13 @@ export function fileTimesOf(sections: readonly SectionTimes[]): FileTimes {
   const where = (key: keyof SectionTimes): ReadonlySet<string> =>
     new Set(sections.flatMap((section) => (section[key] ? section.file : [])));
   const ends = sections.flatMap((section) => section.ends);
+  const lastLines = [...new Map(ends.map((end) => [end.writer, end])).values()];
   const begins = listed(({ begin }) => begin ?? []).filter(([, times]) => times.length > 0);
 
   return {
     begins: new Map(begins.map(([file, times]) => [file, times.reduce((a, b) => Math.min(a, b))])),
     ends: new Map(ends.map(({ writer, at }) => [writer, at])),
-    farewells: new Map(ends.flatMap(({ writer, words }) => (words ? [[writer, words]] : []))),
+    farewells: new Map(lastLines.flatMap(({ writer, words }) => (words ? [[writer, words]] : []))),
     timeJumps: new Map(listed(({ jumps }) => jumps)),
     stepsBack: new Map(listed(({ steps }) => steps)),
     unordered: where("isUnordered"),

@@ -15,15 +15,17 @@ import { JOINED_LIMIT, aroundJoined, joinedLinesIn } from "./forms/joined-lines.
 import { LineOrder } from "./forms/line-order.ts";
 import { withoutPadding } from "./forms/padding.ts";
 import { TurnedLog } from "./forms/turned-log.ts";
+import { asContinuing, findLaterFiles, rotationsOf } from "./later-files.ts";
 import { LineIntake } from "./line-intake.ts";
 import { LogEdges } from "./log-edges.ts";
 import type { LinePlace, LoggedFact } from "./log-fact.ts";
 import { MembersLogs } from "./members-logs.ts";
 import { MessageFinder, hasRaftWords, holdsSeveralLines } from "./message-finder.ts";
 import { AlikeLines } from "./wrappers/alike-lines.ts";
-import { type LineBlock, MARK } from "./search/line-block.ts";
+import { LineBlock, MARK } from "./search/line-block.ts";
 import type { MarkedLine } from "./search/word-search.ts";
 import type { LoggedSign } from "./records/sign-record.ts";
+import { rootCauseBelow } from "./stack-trace.ts";
 import { SYSTEMS } from "./systems/index.ts";
 import { type Unread, UnreadLines } from "./unread-lines.ts";
 import { type ShapeTally, WarningCollector } from "./warnings/warning-collector.ts";
@@ -35,6 +37,8 @@ export type { LinePlace, LoggedFact };
 export interface ReadLogs extends Unread, FileTimes {
   /** All files that were read, including those that aren't a member's log. */
   readonly files: readonly string[];
+  /** The files without facts that continue a member's log after its rotation. */
+  readonly laterFiles: readonly string[];
   /** The facts about Raft, file by file and in line order. */
   readonly facts: readonly LoggedFact[];
   /** The signs of problems, file by file and in line order. */
@@ -202,6 +206,12 @@ export class LogReader {
     this.#keepWarnings(packed.warnings, factsBefore);
   }
 
+  /** Notes when a skipped file ends, from its last `lines`. It may continue a member's log. */
+  addEnd(file: string, lines: Uint8Array): void {
+    // The warnings are dropped, since their line numbers are unknown.
+    this.#read(this.#newSection(file, undefined, new WarningCollector()), new LineBlock(lines), 0);
+  }
+
   /** Call this after the last file. Returns whether lines without a time had to be used. */
   takeUndated(): boolean {
     return this.#intake.takeUndated();
@@ -226,17 +236,33 @@ export class LogReader {
     const { facts, signs, products, machines } = this.#log;
     const writers = this.#membersLogs.choose(facts);
     const chosen = new Set(writers.map(({ file }) => file));
-    const isChosen = (file: string): boolean =>
-      chosen.size === 0 || chosen.has(file) || this.#unread.files.get(file)?.isOfRaft === true;
-    this.#shareZone(chosen);
-    const sections = this.#sections.flatMap((each) =>
-      isChosen(each.file) ? this.#summaryOf(each) : [],
+    const rotations = rotationsOf(
+      chosen,
+      this.#sections.map(({ file }) => file),
     );
+    this.#shareZone(chosen, rotations);
+
+    const isOfRaft = (file: string): boolean =>
+      chosen.size === 0 || chosen.has(file) || this.#unread.files.get(file)?.isOfRaft === true;
+    const candidates = this.#sections.flatMap((each) =>
+      isOfRaft(each.file) || rotations.has(each.file) ? this.#summaryOf(each) : [],
+    );
+    const later = findLaterFiles(rotations, candidates);
+    const isChosen = (file: string): boolean => isOfRaft(file) || later.has(file);
+
+    // A writer's end is that of its last section, so the later files come last.
+    const sections = [
+      ...candidates.filter(({ file }) => isOfRaft(file) && !later.has(file)),
+      ...[...later].flatMap(([file, before]) =>
+        candidates.flatMap((each) => (each.file === file ? asContinuing(each, before) : [])),
+      ),
+    ];
 
     return {
       facts,
       signs,
       files: [...new Set(this.#sections.map(({ file }) => file))],
+      laterFiles: [...later.keys()],
       systems: [...new Set(writers.map(({ system }) => system))],
       ...fileTimesOf(sections),
       products,
@@ -256,7 +282,7 @@ export class LogReader {
    * Applies the time zone that one log states to the logs that have none. Otherwise they would end
    * up hours apart.
    */
-  #shareZone(files: ReadonlySet<string>): void {
+  #shareZone(files: ReadonlySet<string>, rotations: ReadonlyMap<string, unknown>): void {
     const sections = this.#sections.filter((section) => "context" in section);
     const zoneMs = sections.find(({ context }) => context.statesZone)?.context.zoneMs;
     const local = sections.filter(({ file }) => files.has(file) && this.#unread.has("zone", file));
@@ -264,6 +290,12 @@ export class LogReader {
       section.context.zoneMs ??= zoneMs;
       this.#moveToUtc(section);
       this.#unread.assume("alike", section.file);
+    }
+
+    for (const { file, context, edges } of zoneMs === undefined ? [] : sections) {
+      if (!rotations.has(file) || context.zoneMs !== undefined) continue;
+      context.zoneMs = zoneMs;
+      edges.forget();
     }
   }
 
@@ -324,7 +356,8 @@ export class LogReader {
       if ((marks & MARK.raft) === 0) continue;
 
       const text = block.text(from, to);
-      const alike = this.#alike.find(context, block, marked, text);
+      const hasTrace = (marks & MARK.trace) !== 0;
+      const alike = hasTrace ? undefined : this.#alike.find(context, block, marked, text);
       const line = Math.abs(before + index + 1);
       if (alike === undefined) {
         this.#unwrap(section, block, marked, text, line);
@@ -371,7 +404,9 @@ export class LogReader {
         edges.addJoined(read);
       }
 
-      this.#add(section, read, text, marked.marks, line);
+      const hasTrace = (marked.marks & MARK.trace) !== 0;
+      const cause = hasTrace ? rootCauseBelow(read, around, context) : undefined;
+      this.#add(section, read, text, marked.marks, line, cause);
     }
   }
 
@@ -381,6 +416,7 @@ export class LogReader {
     padded: string,
     marks: number,
     number: number,
+    cause?: string,
   ): void {
     // Blocks that were never decoded as a whole have not been trimmed.
     const text = withoutPadding(padded);
@@ -391,6 +427,6 @@ export class LogReader {
     if (isRoutine && hasRaftWords(line, text)) this.#raftLines += 1;
     const source = this.#log.sourceOf(file, line.host ?? section.header);
     const place = { file, line: number, source, time: read.time ?? read.borrowed };
-    this.#intake.add(place, { line, prefix, found, text, marks }, context, order);
+    this.#intake.add(place, { line, prefix, found, text, marks, cause }, context, order);
   }
 }

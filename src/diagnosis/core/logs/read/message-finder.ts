@@ -51,6 +51,8 @@ interface FoundMessage {
 export interface CandidateLine extends FoundMessage {
   readonly text: string;
   readonly marks: number;
+  /** The root cause in the stack trace below a fatal line. */
+  readonly cause?: string | undefined;
 }
 
 export class MessageFinder {

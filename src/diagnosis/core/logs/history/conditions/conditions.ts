@@ -249,7 +249,11 @@ function reachedAt({ member, at, lastAt, sign: said }: BlamedSign, lookup: Looku
   const lacks = signs
     .slice(first, first + NEAR_SIGNS)
     .find(({ sign, by, peer }) => sign.kind === "behind" && by === member && peer === undefined);
-  const led =
-    habits.namesLeader || said.basis === "inferred" ? Infinity : lookup.nextWin(at - NOTICE_MS);
+  if (habits.namesLeader || said.basis === "inferred") return lacks?.at ?? Infinity;
+
+  // A win is dated by the winner's clock, so it only refines what the member's own log announces.
+  const won = lookup.nextWin(at - NOTICE_MS);
+  const told = said.detail === "alone" ? lookup.next(`told ${member}`, lastAt - 1) : Infinity;
+  const led = told === Infinity || Math.abs(told - won) <= NOTICE_MS ? won : told;
   return Math.min(lacks?.at ?? Infinity, Math.max(led, lastAt));
 }

@@ -20,6 +20,8 @@ export const MARK = {
   cut: bit(4),
   /** The line comes from a module or logger called Raft. */
   module: bit(5),
+  /** The line is fatal, and a Java stack trace may follow it. */
+  trace: bit(6),
 } as const;
 
 /** We put this in place of the rest of a line that a pager has cut off. */
@@ -74,6 +76,7 @@ function allWords(): readonly MarkedWords[] {
     [ALL_SYSTEMS, [">\n"]],
     // `systemctl status` prints "were ellipsized" below lines that it has shortened.
     [MARK.cut, [CUT_MARK, "were ellipsized"]],
+    [MARK.trace, ["fatal fault", "fatal exception"]],
     [MARK.errorField, ['rror":"']],
     [MARK.irregular, ["\r", '}{"', "stderr P ", "stdout P ", ...HEADER_WORDS]],
   ];
