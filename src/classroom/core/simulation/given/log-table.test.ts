@@ -55,6 +55,12 @@ test.each([
   ["n1:\nn2: 1 1\nspare:", "n1: -\nn2: 1 1\nspare: -"],
   ["S1: [1, 2] (crashed)\nS2: [1]", "S1: 1 2 (crashed)\nS2: 1"],
   ["Index,L,F1,F2\n1,1,1,1\n2,2,2,", "L: 1 2\nF1: 1 2\nF2: 1"],
+  ["node-1 1 1\nnode-2 - 1\nnode-3 -", "node-1: 1 1\nnode-2: 1\nnode-3: -"],
+  ["(leader) 1 1\n(a)1\nb. 1.", "leader: 1 1\na: 1\nb: 1"],
+  ["1 1 leader for term 8\n(a) 1 crashed", "leader: 1 1\na: 1 (crashed)"],
+  ["Leader term 8 1 1\na 1 <- candidate", "Leader: 1 1\na: 1"],
+  ["1. 2 2\n2) 2", "1: 2 2\n2: 2"],
+  ["Leader 1,1\nFollower 1 1,1", "Leader: 1 1\nFollower 1: 1 1"],
   ["Ann,Bob\n1,1\n3,", "Ann: 1 3\nBob: 1"],
   ["index,Ann,Bob (crashed)\n2,1,1\n3,2,", "Ann: 1 1 2\nBob: 1 1 (crashed)"],
   ["S1,S2\n1,1\n2,(crashed)", "S1: 1 2\nS2: 1 (crashed)"],
@@ -86,7 +92,15 @@ test.each([
   ["1 1 2 / 1 3", 'Line 1: "/" is not a term'],
   ["S1: 1,1 2,2\nS2: 1,1", 'Line 1: "1 2" is not a term'],
   ["S1: 1 1\nFigure 8\nS2: 1", "Line 2 is not a server’s log"],
-  ["S1: 1 1\nS2: 1\nWho wins?", "Line 3 is not a server’s log"],
+  ["S1: 1 1\nWho wins?\nS2: 1", "Line 2 is not a server’s log"],
+  ["S1: 1 1 2\nS2: 1 1\nS3: 1\n\nPage 1", "Line 5 is not a server’s log"],
+  ["index,1,2\nAnna,1,1\nBert,1,\nTotal,2,1", "Line 4 is not a server’s log"],
+  ["a: 1 1; b: 1", "Line 1 has several logs"],
+  ["S1 1 1, 2\nS2 1 1, 2", "Line 1 needs a colon after the name"],
+  ["east 1 1 1\neast 2 1\nwest 1 1", "Line 3 needs a colon after the name"],
+  ["index 1 2\nS1 1 1\nS2 - 1", "Line 3: entry 1 is missing"],
+  ["S1: 1 1 (2)\nS2: 1 (2)", 'Line 1: "(2)" is not a term'],
+  ["Leader: 1114\n(a) 1 1 1", 'Line 1: "1114" is not a term'],
   ["Current term: 3\nS1: 1 1\nS2: 1", "Line 1 is not a server’s log"],
   ["Server Log Term\nS1 1 1 3\nS2 1 3", "Line 1 is not a server’s log"],
   ["Server,Log length\nS1,3\nS2,2", 'Line 1: "Log" is not a term'],
@@ -107,6 +121,16 @@ test.each([
 ])("%j is refused with its line and the form", (text, cause) => {
   expect(read(text)).toContain(cause);
   expect(read(text)).toContain(FORM);
+});
+
+test.each([
+  ["1 2 3\n1 1 3\n1 1", "Line 1 is read as a log"],
+  ["S1: 1 1 2\nS2: 1 1\nCopies: 2 2 1", "Line 3 is unlike the others"],
+  ["index 1 2\nS1: 1 3 2\nS2: 1 3", "Line 2 has more terms than there are indexes"],
+  ["a: 111 44 5\nb: 111 4", "111 is read as one term"],
+])("the fault of form in %j is not told as one of Raft", (text, cause) => {
+  expect(read(text)).toContain(cause);
+  expect(read(text)).not.toMatch(/Log Matching|never go down|one leader/);
 });
 
 test("any text is refused, or gives a cluster that can start", () => {
@@ -162,6 +186,18 @@ test.each([
 
 test.each([
   ["S1: 1 2\nS2: 1", ""],
+  ["S1: 1 1\nS2: 1\nWho wins?", 'Line 3 is skipped, with "Who wins?".'],
+  ["Leader: 1 1\nFollowers:\na: 1\nb: 1", 'Line 2 is skipped, with "Followers:".'],
+  ["S1: 1 1\nS2: 1\nSeite 1", "Line 3 is unlike the others, but is read as a server, Seite."],
+  ["Ann: 1 1\nBob: 1\nSeite 1", "Line 3 is unlike the others, but is read as a server, Seite."],
+  ["Ann,1,1\nBob,1,\nSumme,2,3", "Line 3 is unlike the others, but is read as a server, Summe."],
+  [
+    "    1 1\n(a) 1\n(b) 1",
+    "Line 1 is unlike the others, but is read as a server, without a name.",
+  ],
+  ["index 1\nS1: 1 1\nS2: 1", "Line 2 has more terms than there are indexes."],
+  ["S1: 112\nS2: 11", "112 is read as one term. Put spaces between terms."],
+  ["Leader: 1 1\nAnn: 1\nBob: 1 1\nCem: -", ""],
   ["Figure 7\nS1: 1 1\nS2: 1", 'Line 1 is skipped, with "Figure 7".'],
   [
     "Pos,1,2\nS1,1,2\nS2,1",

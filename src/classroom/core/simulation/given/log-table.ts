@@ -9,14 +9,8 @@ import {
   termOf,
 } from "../inputs/given-logs.ts";
 import { MAX_VOTERS } from "../inputs/setup.ts";
-import {
-  NO_ENTRY,
-  type ServerCells,
-  type TableLayout,
-  areAlike,
-  countsUp,
-  layOut,
-} from "./table-layout.ts";
+import { findDoubts } from "./doubts.ts";
+import { NO_ENTRY, type ServerCells, type TableLayout, layOut } from "./table-layout.ts";
 import { tableLinesIn } from "./table-lines.ts";
 
 export interface NamedLogs {
@@ -27,6 +21,7 @@ export interface NamedLogs {
 }
 
 const FORM = "Write a line for each server, such as S1: 1 1 2, or S2: - for an empty log.";
+const UNFIT = "Read that way, the logs don’t fit together.";
 const CRASHED = /^(?:crashed|down|dead|offline)$/i;
 
 /**
@@ -66,10 +61,14 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
   }
 
   const { logs } = whole.value;
-  const doubts = [indexHint(layout.value), whole.value.note];
+  const doubts = findDoubts(layout.value, shown);
+  const notes = [...doubts.map(({ note }) => note), whole.value.note];
   const typedNames = servers.map(({ name, line }) => name || `Line ${line}`);
   const broken = brokenRuleIn(logs, typedNames);
-  if (broken !== undefined) return fail(sentences([broken, ...doubts]));
+  if (broken !== undefined) {
+    const ofForm = doubts.find(({ otherwise }) => otherwise && !brokenRuleIn(otherwise, []));
+    return fail(ofForm ? `${ofForm.note} ${UNFIT} ${FORM}` : sentences([broken, ...notes]));
+  }
 
   const names = servers.map(({ name }, at) => name || `S${at + 1}`);
   const crashed = servers.flatMap(({ remarks }, server) =>
@@ -79,7 +78,7 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
 
   const note = sentences([
     titleNote(layout.value),
-    ...doubts,
+    ...notes,
     down.length > 0 && `${listOf(down)} will be down.`,
     servers.some(({ remarks }) => remarks.some((remark) => !CRASHED.test(remark))) &&
       'Remarks other than "crashed" have no effect.',
@@ -98,6 +97,10 @@ function termsIn(
   { servers, indexes }: TableLayout,
 ): Result<readonly number[], string> {
   const { line, name, entries } = server;
+  if (entries.some(({ text }) => /\p{L}\d*: /u.test(text))) {
+    return fail(`Line ${line} has several logs.`);
+  }
+
   const terms: number[] = [];
   for (const [at, entry] of entries.entries()) {
     const term = NO_ENTRY.test(entry.text)
@@ -110,7 +113,7 @@ function termsIn(
   if (terms.length > GIVEN_LIMITS.entries) {
     return fail(`Line ${line}: a log has at most ${GIVEN_LIMITS.entries} entries.`);
   }
-  if (indexes.length > 0 && terms.length > indexes.length) {
+  if (!server.isTyped && indexes.length > 0 && terms.length > indexes.length) {
     return fail(`Line ${entries.at(-1)?.line}: a log has more terms than there are indexes.`);
   }
   if (name.length > GIVEN_LIMITS.name) {
@@ -155,20 +158,9 @@ function titleNote({ titles }: TableLayout): string | false {
 
   const words = first.cells.join(" ").trim();
   const quote = words.length > QUOTED_LETTERS ? `${words.slice(0, QUOTED_LETTERS)}…` : words;
-  const lines = titles.length === 1 ? first.line : `${first.line} to ${titles.at(-1)?.line}`;
+  const lines = listOf(titles.map(({ line }) => `${line}`));
   const are = plural(titles.length, "is", "are");
   return `${plural(titles.length, "Line")} ${lines} ${are} skipped, with "${quote}".`;
-}
-
-/** A first log of 1, 2, 3 may be the indexes, unless it is named like the next. */
-function indexHint({ indexes, servers: [first, second] }: TableLayout): string | false {
-  if (indexes.length > 0 || !first || !second || areAlike(first.name, second.name)) return false;
-  const which = first.line === second.line ? `The column "${first.name}"` : `Line ${first.line}`;
-  return (
-    first.entries.length > 1 &&
-    countsUp(first.entries) &&
-    `${which} is read as a log. If it has the indexes, begin it with "index".`
-  );
 }
 
 function sentences(all: readonly (string | false | undefined)[]): string {

@@ -191,3 +191,49 @@ describe.each([
     expect(misread(readBack((cluster, random) => write(cellsOf(cluster, random))))).toEqual([]);
   });
 });
+
+const AFTER_NAME = [
+  " ",
+  ": ",
+  ":",
+  " - ",
+  "- ",
+  " – ",
+  " — ",
+  " -> ",
+  "->",
+  " → ",
+  " => ",
+  "=",
+  " = ",
+];
+const LISTS: readonly ((terms: readonly number[]) => string)[] = [
+  (terms) => terms.join(" ") || "-",
+  (terms) => terms.join(",") || "-",
+  (terms) => terms.join(", ") || "-",
+  (terms) => `[${terms.join(", ")}]`,
+  (terms) => `[${terms.join(" ")}]`,
+  (terms) => `(${terms.join(", ")})`,
+  (terms) => `{${terms.join(",")}}`,
+  (terms) => `[${terms.join("][")}]`,
+];
+const TYPED_NAMINGS: typeof NAMINGS = [
+  ...NAMINGS,
+  (server) => ["Ann", "Bob", "Cem", "Dia", "Eli", "Fay", "Gus"][server] ?? "",
+  (server) => (server === 0 ? "leader" : `follower (${"abcdefg".charAt(server)})`),
+];
+
+test.each(AFTER_NAME)("a name and its terms are read with %j between them", (sign) => {
+  const random = new RandomGenerator(5);
+  const rounds = LISTS.flatMap((list) =>
+    TYPED_NAMINGS.flatMap((naming) =>
+      [1, 2, 3].map(() => {
+        const logs = randomLogs(random);
+        const names = logs.map((_, server) => naming(server));
+        const text = logs.map((log, at) => `${names[at]}${sign}${list(log)}`).join("\n");
+        return { text, cluster: { names, logs }, table: readLogTable(text) };
+      }),
+    ),
+  );
+  expect(misread(rounds)).toEqual([]);
+});

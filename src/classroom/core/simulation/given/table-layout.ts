@@ -1,7 +1,8 @@
 /** Finds a table's title, its indexes, and the cells of each server, in a row or in a column. */
 import { type Result, fail, ok } from "../../../../core/base/index.ts";
 import { GIVEN_LIMITS } from "../inputs/given-logs.ts";
-import { REMARK, type TableLine, WORD, cutAtSeparator } from "./table-lines.ts";
+import { REMARK, TERM_IN_NAME } from "./plain-lines.ts";
+import { type TableLine, WORD, cutAtSeparator } from "./table-lines.ts";
 
 interface Cell {
   readonly line: number;
@@ -16,9 +17,12 @@ export interface ServerCells {
   readonly remarks: readonly string[];
   /** Only a space stands between the name and the terms. */
   readonly isSpaced?: boolean;
+  /** The terms are typed one after the other, and so needn't stand below their indexes. */
+  readonly isTyped?: boolean;
 }
 
 export interface TableLayout {
+  /** The lines that are skipped: titles, headings and questions. */
   readonly titles: readonly TableLine[];
   readonly indexes: readonly Cell[];
   readonly servers: readonly ServerCells[];
@@ -31,15 +35,20 @@ const NAME = /\p{L}|:$|^(?:\d+\.){3}\d+$/u;
 const NAMES_LABEL = /^(?:server|node|name)s?$/i;
 const LOG_LABEL = /^(?:(?:logs?|terms|entries)\W*)+$/i;
 /** A leader is often named unlike its followers, as in "L, F1, F2". */
-const LEADER = /lead|^L$/i;
+export const LEADER = /lead|^L$/i;
 /** State that is written like a log, as in "Current term: 3". */
-const STATE_LABEL = /term\b|commit|\bvote(?!r)|index/i;
+const STATE_LABEL = /term\b|commit|\bvote(?!r)|index|^(?:total|sum|count)s?$/i;
 /** Titles that read like a name and a term, as in "Figure 7". */
-const CAPTION = /^\W*(?:fig|figure|table|exercise|problem|question|quiz|task)\b|^#+ +\p{L}/iu;
+const CAPTION =
+  /^\W*(?:fig|figure|table|exercise|problem|question|quiz|task|page|slide)\b|^#+ +\p{L}/iu;
+/** A heading among the rows, as in "possible followers:". */
+const GROUP = /^[\p{L} ]*\b(?:followers|servers|nodes|peers|replicas|logs):?$/iu;
+/** A question or a sentence below the rows. */
+const PROSE = /\p{L}{2} \p{L}.*\?$|^(?:\p{L}+[.,]? ){2,}(?!empty|none)\p{L}+\.?$/u;
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
 const isEntry = (text: string): boolean =>
-  /^[[(]?\d[\d\s,;)\]]*$/.test(text) || NO_ENTRY.test(text);
+  /^[[({]?\d[\d\s,;)\]}]*$/.test(text) || NO_ENTRY.test(text);
 
 const hasColon = ({ cells }: TableLine): boolean => cells[0]?.endsWith(":") === true;
 
@@ -66,22 +75,27 @@ export function countsUp(cells: readonly Cell[]): boolean {
 function serverOf(line: number, label: string, cells: readonly Cell[]): ServerCells {
   const texts = [label, ...cells.map(({ text }) => text)];
   const remarks = texts.flatMap((text) => Array.from(text.matchAll(REMARK), ([, is = ""]) => is));
-  const name = label.replace(REMARK, "").replace(/^\((.+)\):?$|^(\w)\)$|(.*):$/, "$1$2$3");
+  const typed = label.replace(REMARK, "").replace(/^\((.+)\):?$|^(\w)[.)]:?$|(.*):$/, "$1$2$3");
+  const name = typed.trim() || (remarks.some((remark) => /^leader/i.test(remark)) ? "leader" : "");
 
   const entries = cells.flatMap((cell) => {
     const text = cell.text.replace(REMARK, "").trim();
     return text === "" && cell.text !== "" ? [] : [{ ...cell, text }];
   });
   const length = entries.findLastIndex(({ text }) => !NO_ENTRY.test(text)) + 1;
-  return { line, name: name.trim(), entries: entries.slice(0, length), remarks };
+  return { line, name, entries: entries.slice(0, length), remarks };
 }
 
 // A row for each server.
 
 function byRows(all: readonly TableLine[]): Result<TableLayout, string> {
-  const start = all.findIndex((line) => !isTitle(line, all));
-  const titles = all.slice(0, Math.max(0, start));
-  const [first, ...below] = all.slice(titles.length);
+  const end = all.findLastIndex(({ text }) => !PROSE.test(text.trim()));
+  const table = all.slice(0, end + 1);
+  const start = table.findIndex((line) => !isTitle(line, table));
+  const isRow = ({ cells }: TableLine, at: number): boolean =>
+    at >= start && at <= end && !GROUP.test(cells.join(" "));
+  const titles = all.filter((line, at) => !isRow(line, at));
+  const [first, ...below] = all.filter(isRow);
   if (first === undefined) return ok({ titles, indexes: [], servers: [] });
 
   const top = rowOf(first);
@@ -118,9 +132,11 @@ function isTitle(line: TableLine, all: readonly TableLine[]): boolean {
   if (CAPTION.test(line.text)) return true;
   if (line === last || !/\p{L}{2}/u.test(line.text)) return false;
   if (all.some(({ cells }) => areAlike(first, cells[0] ?? ""))) return false;
+  if (areAlike(`${name} ${entries[0]?.text}`, rowOf(last).name)) return false;
 
   const terms = entries.filter(({ text }) => isNumber(text)).length;
   if (terms > 1 || name === "" || INDEX_LABEL.test(name)) return false;
+  if (terms === 1 && /^leader$/i.test(name)) return false;
 
   // Other headings must not be skipped, or their columns would pass for terms.
   const isProse = line.text.includes(", ") && !last.text.includes(", ");
@@ -130,7 +146,7 @@ function isTitle(line: TableLine, all: readonly TableLine[]): boolean {
 
   if (entries.length === 0) return !NO_ENTRY.test(line.cells.at(-1) ?? "");
   const isWrittenAlike = line.isSeparated === last.isSeparated && hasColon(line) === hasColon(last);
-  const isShort = entries.length === 1 && name.length <= GIVEN_LIMITS.name;
+  const isShort = withoutDash(entries).length === 1 && name.length <= GIVEN_LIMITS.name;
   return !(isWrittenAlike && isShort && (terms === 1 || entries[0]?.text.length === 1));
 }
 
@@ -148,14 +164,12 @@ function rowOf({ line, cells: all, isSeparated }: TableLine, hasName = false): S
   const [first = ""] = cells;
   const isNamed = first === "" || (NAME.test(first) && !isEntry(first)) || (hasName && isSeparated);
 
-  // In "S1 1, 1, 2", the first cell has the name and a term.
-  const [, typedName, term] = /^(\D\S*\d|\D.* ) +(\d+)$/.exec(first) ?? [];
-  const rest = term === undefined ? cells.slice(Number(isNamed)) : [term, ...cells.slice(1)];
+  const rest = cells.slice(Number(isNamed));
 
   // A table may have each whole log in one cell.
   const terms = isNamed && rest.length === 1 ? cutAtSeparator(rest[0] ?? "").cells : rest;
   const entries = terms.map((text) => ({ line, text }));
-  return { ...serverOf(line, isNamed ? (typedName ?? first) : "", entries), isSpaced };
+  return { ...serverOf(line, isNamed ? first : "", entries), isSpaced, isTyped: !isSeparated };
 }
 
 /** Joins the words before the first term into one name. */
@@ -165,25 +179,51 @@ function wordsOf(cells: readonly string[]): readonly string[] {
   return end === 0 ? cells : [cells.slice(0, end).join(" "), ...cells.slice(end)];
 }
 
-/** Completes a name such as "Server 1", whose number was read as a term. */
-function withWholeName(server: ServerCells, all: readonly ServerCells[]): ServerCells {
-  const numbered = ({ name, entries }: ServerCells): string => `${name} ${entries[0]?.text}`;
-  if (server.isSpaced !== true || !/^\D{3,}$/.test(server.name)) return server;
-
-  const name = numbered(server);
-  const isOfSeries = all.some(
-    (each) => areAlike(name, each.name) || areAlike(name, numbered(each)),
-  );
-  return isOfSeries ? { ...server, name, entries: server.entries.slice(1) } : server;
+/** Whether the first term is part of a name such as "Server 1": another line has the same word. */
+function isNumbered(server: ServerCells, all: readonly ServerCells[]): boolean {
+  const { name, entries, isSpaced } = server;
+  const number = entries[0]?.text ?? "";
+  const isOfSeries = (each: ServerCells): boolean =>
+    each.name === name ? each.entries[0]?.text !== number : each.name.replace(/ \d+$/, "") === name;
+  return isSpaced === true && name !== "" && isNumber(number) && all.some(isOfSeries);
 }
 
-/** Refuses rows that have no name, or one that no server has. */
+function withoutDash(entries: readonly Cell[]): readonly Cell[] {
+  return entries.slice(Number(/^[-–—]$/.test(entries[0]?.text ?? "")));
+}
+
+/** Completes the names, and refuses rows that have none, or one that no server has. */
 function named(layout: TableLayout): Result<TableLayout, string> {
-  const servers = layout.servers.map((server) => withWholeName(server, layout.servers));
-  const nameless = servers.find(({ name }) => name === "");
+  const rows = layout.servers;
+  const whole = rows.map((row) => {
+    const [number, ...entries] = row.entries;
+    return isNumbered(row, rows) ? { ...row, name: `${row.name} ${number?.text}`, entries } : row;
+  });
+
+  // A dash after a name only separates it. But below indexes, a stray one is a missing entry.
+  const hasDashes =
+    layout.indexes.length === 0 ||
+    whole.every(({ entries }) => entries.length === 0 || !isNumber(entries[0]?.text ?? ""));
+  const servers = whole.map((row) =>
+    hasDashes && row.isSpaced && row.name ? { ...row, entries: withoutDash(row.entries) } : row,
+  );
+
+  // The paper's Figure 7 has no name before its first log.
+  const nameless = servers.find(
+    ({ name }, at) => name === "" && (at > 0 || servers.some((each) => each.name === "S1")),
+  );
   if (nameless && servers.some(({ name }) => name !== "")) {
     return fail(`Line ${nameless.line} has no name, unlike others.`);
   }
+
+  // Beside "east 1" and "east 2", the line "west 1 1" has one term or two.
+  const hasNumbers = whole.some((row, at) => row !== rows[at]);
+  const unclear = servers.find(
+    ({ name, entries, isSpaced }) =>
+      TERM_IN_NAME.test(name) ||
+      (hasNumbers && isSpaced && entries.length > 0 && /^\D+$/.test(name) && !LEADER.test(name)),
+  );
+  if (unclear) return fail(`Line ${unclear.line} needs a colon after the name.`);
 
   const other = servers.find(({ name }) => STATE_LABEL.test(name) || CAPTION.test(name));
   if (other === undefined) return ok({ ...layout, servers });

@@ -1,5 +1,6 @@
 /** Cuts the lines of a typed or pasted table into cells. */
 import { cellsIn } from "../../../../core/base/index.ts";
+import { plainLines } from "./plain-lines.ts";
 
 export interface TableLine {
   /** Counted from 1. */
@@ -11,8 +12,6 @@ export interface TableLine {
   readonly isSeparated: boolean;
 }
 
-/** A remark, such as "(crashed)". "(a)" is a name, and "(1, 2)" a mistake. */
-export const REMARK = /\((\p{L}{2}[^()]*)\)/gu;
 /** A word of aligned text. A remark is one word. */
 export const WORD = /\(\p{L}{2}[^()]*\)|\S+/gu;
 
@@ -21,13 +20,10 @@ const SEPARATORS = ["\t", "|", ";", ","];
 const NO_CONTENT = /^(?:[\s,;|"]*|[\s|:+=-]*[-=]{2}[\s|:+=-]*|```.*|sep=.)$/;
 /** Markdown's shortest rule, `|-|-|`. Further down, such a row is an empty log. */
 const SHORT_RULE = /^[\s|:-]+$/;
-const LIST_MARK = /^ *(?:[-*•]|\d+\.) +(?=\p{L})/u;
-/** A line's only brackets, around a whole log. */
-const LOG_IN_BRACKETS = /^([^[]*)(?<!\w)\[([\d\s,;|]*)\](?!.*\[)/;
-const NAME_AND_REST = /^([^\t|;"]+(?::(?=\s|$)| =)|[^\t|;",:]+:)(.*)$/;
+const NAME_AND_REST = /^([^\t|;"]+:(?=\s|$)|[^\t|;",:]+:)(.*)$/;
 
 export function tableLinesIn(table: string): readonly TableLine[] {
-  const texts = withoutIndentTabs(table.split(/\r\n?|\n/)).map(plainText);
+  const texts = plainLines(withoutIndentTabs(table.split(/\r\n?|\n/)));
   const belowHeading = texts.findIndex((text) => text.includes("|")) + 1;
   const isRule = (text: string, at: number): boolean =>
     at === belowHeading && text.includes("|") && SHORT_RULE.test(text);
@@ -44,27 +40,12 @@ function withoutIndentTabs(lines: readonly string[]): readonly string[] {
   return lines.map((line) => line.replace(/^\s+/, (indent) => indent.replaceAll("\t", "    ")));
 }
 
-/**
- * Evens out what editors do to a line, and puts each remark in brackets of its own. Figure 7 of the
- * paper has "leader for term 8" in place of a name.
- */
-function plainText(line: string): string {
-  return line
-    .normalize("NFKC")
-    .replace(/[\ufeff\u200b]|\*\*|(?<!`)`(?!`)/g, "")
-    .replace(LIST_MARK, "")
-    .replace(LOG_IN_BRACKETS, (_, before, log: string) => `${before}${log.trim() || "-"}`)
-    .replace(/^(\W*(?<!\()leader) (for term \d+)/i, "$1 ($2)")
-    .replace(/(?<!\()leader for term \d+/i, "($&)")
-    .replace(REMARK, (remark) => remark.replace(/, */g, ")("));
-}
-
 function cut(text: string): Pick<TableLine, "cells" | "isSeparated"> {
   const [, name, rest = ""] = NAME_AND_REST.exec(text) ?? [];
   if (name === undefined) return cutAtSeparator(text);
 
   const { cells } = cutAtSeparator(rest.replace(/^ *[\t|;,]/, ""));
-  return { cells: [name.replace(/=$/, ":").trim(), ...cells], isSeparated: false };
+  return { cells: [name.trim(), ...cells], isSeparated: false };
 }
 
 /** Cuts at one kind of separator only, so that pairs such as "1,1 2,2" don't pass for terms. */
