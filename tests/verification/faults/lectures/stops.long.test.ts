@@ -34,7 +34,7 @@ test.for(SEEDS)("lecture %d stops once at each win, and at writes with their tru
   );
   expect(winners).toEqual(trueWinners);
 
-  const ofWrites = stops.filter((stop) => stop.type !== "election");
+  const ofWrites = stops.filter((stop) => "entry" in stop);
   const trueFates = ofWrites.map(({ entry }) =>
     writes!.of(entry)!.committedAt < Infinity ? "write" : "lost write",
   );

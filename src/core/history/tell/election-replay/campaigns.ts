@@ -80,6 +80,22 @@ export function findCampaigns(
   );
 }
 
+/**
+ * Whether a reply is known to answer this campaign. Without ids it is only paired with the likeliest
+ * request. But a voter that thaws answers several old requests at once, and a source may miss the
+ * request that is really answered, so the reply must be prompt, and have no rival in another term.
+ */
+export function isSurelyAnswerTo({ reply, request }: VoteAnswer, campaign: Campaign): boolean {
+  if (request?.id !== undefined && request.id === reply.requestId) return true;
+  if (request?.call !== undefined && request.call === reply.call) return true;
+
+  const waited = reply.at - (request ?? campaign.first).at - (request?.latencyMs ?? 0);
+  const replies = campaign.answers.filter(
+    (each) => each.request === request && each.reply.source === reply.source,
+  );
+  return waited < LATE_REPORT_MS && replies.every((each) => each.reply.term === reply.term);
+}
+
 /** Other systems always vote for themselves, and may write that vote as an address or a name. */
 function markSkippedVotes(
   campaigns: readonly Campaign[],

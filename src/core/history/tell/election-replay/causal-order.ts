@@ -138,9 +138,16 @@ function isAfterCause(
   return ((isOther && (deposedAt ?? after?.absence?.since)) || at) >= from - LATE_REPORT_MS;
 }
 
+/**
+ * Moves the leader's loss before the campaigns that it caused. A leader that was cut off may fall
+ * silent when some have long begun, and those stay ahead of it.
+ */
 function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): readonly StepDraft[] {
   const cause = drafts.findIndex(({ kind, changes }) => kind === "role" && changes[0] === loss);
-  const first = drafts.findIndex(({ campaign }) => campaign !== undefined);
+  const lostAt = (loss && !loss.after?.deposedBy && goneSince(loss)) || -Infinity;
+  const first = drafts.findIndex(
+    ({ campaign }) => campaign !== undefined && campaign.first.at >= lostAt - LATE_REPORT_MS,
+  );
   if (first >= 0 && cause > first) {
     const moved = drafts.splice(cause, 1);
     drafts.splice(first, 0, ...moved);

@@ -2,7 +2,7 @@
 import type { Cluster } from "../../../stream/cluster/index.ts";
 import { type LogPosition, habitsOf, isBehind } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
-import type { Campaign, VoteAnswer } from "./campaigns.ts";
+import { type Campaign, type VoteAnswer, isSurelyAnswerTo } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 import type { Refusal, ReplayStep } from "./replay.ts";
 
@@ -40,13 +40,17 @@ export function hasNewerLog(
 /** Why a voter refused. The reasons are tried in the order in which a voter checks a request. */
 function findRefusal(
   { reply, request }: VoteAnswer,
-  { node: candidate, term, isPreVote }: Campaign,
+  campaign: Campaign,
   { votedFor, log: its }: KnownVoter,
   nameOf: NameOfUuid,
 ): Refusal | undefined {
+  const { node: candidate, term, isPreVote } = campaign;
   if (term === undefined) return undefined;
   const { record, source: voter, term: own = term } = reply;
   const answer = { record, voter, candidate, term, voterTerm: own };
+
+  // A reply in another term may just as well answer a request of that term.
+  if (own !== term && !isSurelyAnswerTo({ reply, request }, campaign)) return undefined;
 
   if (own > term) {
     const text = `already in term ${own}`;

@@ -169,3 +169,28 @@ it("says of a term that is still open that it has no winner yet", () => {
     reason: "",
   });
 });
+
+/** The reasons that are given if b stands in term 5 and asks c, and these messages follow. */
+function reasonsAfter(messages: readonly Message[], id?: string): readonly string[] {
+  const request = { ...ask("b", "c"), payload: { term: 5 }, ...(id && { id }) };
+  return stepsOf(THREE, [role("b", "candidate", 5), request, ...messages])
+    .flatMap(({ refusals = [] }) => refusals)
+    .map(({ reason }) => reason);
+}
+
+function answer(term: number, voteGranted = false, id?: string): Message {
+  return { ...vote("c", "b"), payload: { term, voteGranted }, ...(id && { id }) } as Message;
+}
+
+it("blames the voter's term only if the reply is known to answer that request", () => {
+  const twoSeconds = Array.from({ length: 200 }, () => role("b", "candidate", 5));
+  expect(reasonsAfter([answer(7)])).toEqual(["later term"]);
+  expect(reasonsAfter([answer(4)])).toEqual(["earlier term"]);
+
+  // b may have asked again in term 7, unseen.
+  expect(reasonsAfter([...twoSeconds, answer(7)])).toEqual([]);
+  expect(reasonsAfter([...twoSeconds, answer(7, false, "r1-reply")], "r1")).toEqual(["later term"]);
+
+  // c thaws, and answers an old request first.
+  expect(reasonsAfter([answer(4), answer(5, true)])).toEqual([]);
+});
