@@ -1,16 +1,19 @@
 /** A lecture in the projector view with a clicker's keys: the picture waits at elections and writes. */
 import type { Page } from "@playwright/test";
 import { afreshText } from "../../src/app/afresh/afresh.text.ts";
+import { demoText } from "../../src/app/demo/demo.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { clickerText } from "../../src/app/clicker/clicker.text.ts";
 import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { axeFinds } from "../support/axe.ts";
+import { Command } from "../support/command.ts";
 import { Elections } from "../support/elections.ts";
 import type { Exporter } from "../support/exporter.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { overflowOf } from "../support/overflow.ts";
 import { later } from "../support/page-clock.ts";
+import { node, nodechange, state } from "../support/wire.ts";
 
 test.use({ viewport: { width: 1_280, height: 720 } });
 
@@ -195,6 +198,9 @@ test.describe("on an exporter without extensions", () => {
     await expect.poll(async () => (await overflowOf(page))[0]).toBe(0);
     await page.setViewportSize({ width: 1_280, height: 720 });
     await page.keyboard.press("PageDown");
+    await expect(page.locator(".clicker .notice")).toHaveText(clickerText.onlyButton);
+    await expect(hall.dock).toHaveCount(0);
+    await hall.next.getByRole("button").click();
     await hall.walk("How node-3 was elected");
     await page.keyboard.press("ArrowLeft");
     await hall.expectStop("How node-3 was elected", "last");
@@ -206,6 +212,38 @@ test.describe("on an exporter without extensions", () => {
     await page.getByRole("menuitem", { name: afreshText.name }).click();
     await expect(hall.dock).toHaveCount(0);
     await expect(hall.next).toBeEmpty();
+  });
+
+  test("the start button's F5 and Esc do nothing, and another Esc returns to live", async ({
+    page,
+    raftglass,
+    exporter,
+  }) => {
+    const hall = new Hall(page);
+    await raftglass.visit(linkTo(exporter));
+    await hall.expectLive("node-1 leads.");
+    exporter.send(...win(2, 1), ...win(3, 2));
+    await expect(hall.next).toHaveText("Next: node-3’s election");
+
+    // A browser under test never reloads on a key, so ask whether the page has left F5 to it.
+    const isLeftToBrowser = (ctrlKey: boolean) =>
+      page.evaluate((init) => document.body.dispatchEvent(new KeyboardEvent("keydown", init)), {
+        key: "F5",
+        ctrlKey,
+        bubbles: true,
+        cancelable: true,
+      });
+    expect([await isLeftToBrowser(true), await isLeftToBrowser(false)]).toEqual([true, false]);
+    await expect(hall.dock).toContainText(clickerText.ignoresF5);
+    await page.keyboard.press("Escape");
+    await expect(hall.dock).toContainText(clickerText.ignoresEscape);
+
+    await page.keyboard.press("Escape");
+    await hall.expectLive("node-3 was elected");
+    await page.locator("#graph").press("Space");
+    await expect(page.locator(".is-past")).not.toHaveCount(0);
+    await page.keyboard.press("Escape");
+    await expect(page.locator(".is-past")).toHaveCount(0);
   });
 
   test("B and . blank the screen, and an election waits behind it", async ({
@@ -245,8 +283,65 @@ test("a recording waits too, and plays on after the last step", async ({
   await clock.pass(40_000);
   await hall.walk("How host-4 was elected");
   await hall.expectLive("host-4");
+  await page.keyboard.press("Escape");
+  expect(await raftglass.isPaused()).toBe(true);
+  await page.keyboard.press("PageDown");
   await clock.pass(137_000);
   await hall.expectStop("How entry 10 was committed");
+});
+
+test("a burst of writes is one stop, and its last step sums it up", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const hall = new Hall(page);
+  const membersAt = (index: number) =>
+    ["leader", "follower", "follower"].map((role, n) => ({
+      ...node(n + 1, role),
+      raft: { term: 1, lastLogIndex: index, lastLogTerm: 1, commitIndex: index },
+    }));
+  const commit = (index: number) => membersAt(index).map((each) => nodechange("update", each));
+  exporter.greeting = [state(...membersAt(13))];
+  await raftglass.visit(linkTo(exporter));
+  await hall.expectLive("node-1 leads.");
+
+  for (let index = 14; index <= 43; index += 1) exporter.send(later(400), ...commit(index));
+  exporter.send(later(500), nodechange("update", node(3, "inactive")));
+  await expect(raftglass.health).toContainText("2 of 3");
+  await hall.expectStop("How entry 14 was committed");
+  await page.keyboard.press("End");
+  await page.keyboard.press("PageDown");
+  await expect(hall.sentence).toHaveText(
+    `30 writes, entries 14 to 43. ${clickerText.burstOutcome}`,
+  );
+  await page.keyboard.press("PageDown");
+  await expect(hall.dock).toHaveCount(0);
+});
+
+test("the switch ends the demo's script, and a key in slow motion says why it waits", async ({
+  page,
+}) => {
+  const command = await Command.start("demo", "--no-chaos", "--port=0", "--export-port=0");
+  try {
+    const hall = new Hall(page);
+    const ended = page.waitForResponse("**/demo/end-script");
+    await page.goto(`${command.page}?projector`);
+    await hall.toggle.click();
+    expect((await ended).status()).toBe(200);
+
+    // A write within 3 s of the script's last one continues its burst.
+    await expect(async () => {
+      await page.keyboard.press("w");
+      await expect(hall.dock).toBeVisible({ timeout: 4_000 });
+    }).toPass();
+    await page.keyboard.press("c");
+    await expect(hall.dock).toContainText(demoText.inSlowMotion);
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("F5");
+  } finally {
+    await command.stop();
+  }
 });
 
 test("who leads is said once, also without a projector", async ({ page, raftglass }) => {

@@ -1,6 +1,6 @@
 /**
  * Turns the demo's buttons into steps, for a simulated or a real cluster. The first press of a
- * button ends the script.
+ * button ends the script, and so does “Wait for clicker”.
  */
 import type { DemoChoices, DemoCommand } from "../../src/core/stream/protocol/index.ts";
 import { DEMO_ACTIONS, MEMBER_ACTIONS, STORY_ACTIONS } from "../http/demo-command.ts";
@@ -18,6 +18,7 @@ export interface DemoStage {
 }
 
 const SCRIPTED_CRASH = "crashed by the demo’s script";
+const END_OF_SCRIPT: DemoPlan = { steps: [], sentence: "The demo's script has ended." };
 const NO_SUCH_MEMBER = refused("The demo runs no such member.");
 
 export class DemoDirector {
@@ -57,7 +58,7 @@ export class DemoDirector {
       choices: () => this.#choices(stage.cluster()),
       perform: (command) => {
         const plan = this.#plan(command, stage.cluster());
-        const isDone = isPossible(plan);
+        const isDone = plan === END_OF_SCRIPT || isPossible(plan);
         if (isDone) {
           this.#isScripted = false;
           stage.perform(this.#noteCrashes(plan.steps, "user"));
@@ -90,6 +91,7 @@ export class DemoDirector {
   #plan(command: DemoCommand, cluster: DemoCluster): DemoPlan {
     if ("request" in command) return retryPlan(command.action, command.request, cluster);
     if (!("member" in command)) {
+      if (command.action === "end-script") return END_OF_SCRIPT;
       return clusterPlan(command.action, cluster, this.#lastCrashed(cluster));
     }
     const member = cluster.members.find(({ uuid }) => uuid === command.member);

@@ -21,7 +21,7 @@ export const MEMBER_ACTIONS: readonly MemberAction[] = [
   "thaw",
   "lead",
 ];
-const BARE_ACTIONS = [...DEMO_ACTIONS, ...STORY_ACTIONS];
+const BARE_ACTIONS = [...DEMO_ACTIONS, ...STORY_ACTIONS, "end-script"] as const;
 const LINK_ACTIONS = ["cut-link", "mend-link"] as const;
 const RETRY_ACTIONS = ["retry", "retry-as-new"] as const;
 

@@ -1,6 +1,7 @@
 /** The whole page: the start page, a lesson, the playground, or the workbench with a source. */
 import { useEffect, useMemo, useState } from "react";
 import type { Stage } from "../app/graph/stage/index.ts";
+import { useStartButton } from "../app/clicker/index.ts";
 import { readAddress } from "../app/browser/index.ts";
 import type { Actions, AppStore } from "../app/store/index.ts";
 import { pageText } from "../app/ui/page.text.ts";
@@ -74,6 +75,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   const openHelp = (): void => setHelpOpen(true);
 
   useTheme();
+  useStartButton();
   usePageKey("openHelp", openHelp);
   usePageKey("toggleStageOnly", hasSource ? () => actions.setStageOnly(!stageOnly) : undefined);
   usePageKey("leaveStageOnly", stageOnly ? () => actions.setStageOnly(false) : undefined);

@@ -33,7 +33,7 @@ function startDemo(nodes: number, chaos = true) {
 
   return {
     choices,
-    perform: (action: DemoAction) => perform({ action }).isDone,
+    perform: (action: DemoAction | "end-script") => perform({ action }).isDone,
     director,
     audience,
     clock,
@@ -125,6 +125,13 @@ it.each(["script", "button"])("blames the script only until the %s restarts the 
   expect(director.remarkOn(first)).toBeUndefined();
   const second = leader()!.id;
   expect([perform("crash"), director.remarkOn(second)]).toEqual([true, undefined]);
+});
+
+it("neither writes nor crashes a member once the script is ended", () => {
+  const { clock, perform, leader } = startDemo(5);
+  expect(perform("end-script")).toBe(true);
+  clock.advance(60_000);
+  expect(leader()?.raft).toMatchObject({ term: 1, commitIndex: 1 });
 });
 
 it("goes on writing without chaos, also after an impossible action", () => {

@@ -11,6 +11,7 @@ import type { Clicker } from "./clicker.ts";
 import type { Stop } from "./stops.ts";
 
 export function ClickerSwitch({ isOn, children }: { isOn: boolean; children: ReactNode }) {
+  const notice = useAppStore((state) => state.notice);
   return (
     <section className="clicker line" aria-label={text.section}>
       <Button
@@ -23,17 +24,28 @@ export function ClickerSwitch({ isOn, children }: { isOn: boolean; children: Rea
         {text.name}
       </Button>
       {children}
+      <p className="notice ellipsis" role="status">
+        {notice}
+      </p>
     </section>
   );
 }
 
 export function NextStop({ clicker }: { clicker: Clicker }) {
-  const waiting = useStore(clicker.stops, (stops) => stops.waiting);
-  const name = useAppStore((state) => waiting[0] && nameOf(waiting[0], state));
+  const { waiting, putOff } = useStore(clicker.stops);
+  const stops = waiting.length > 0 ? waiting : putOff;
+  const name = useAppStore((state) => stops[0] && nameOf(stops[0], state));
+  const label = name && <bdi className="ellipsis">{text.next(name, stops.length - 1)}</bdi>;
 
   return (
     <p className="next-stop" role="status">
-      {name && <bdi className="ellipsis">{text.next(name, waiting.length - 1)}</bdi>}
+      {label && stops === putOff ? (
+        <Button className="button" onClick={() => clicker.openPutOff()}>
+          {label}
+        </Button>
+      ) : (
+        label
+      )}
     </p>
   );
 }

@@ -8,6 +8,14 @@ export const clickerText = {
   write: (index: number) => `a write, entry ${index}`,
   request: "a write",
   "lost write": (index: number) => `a lost write, entry ${index}`,
+  burst: (count: number, first: number, last: number) =>
+    `${count} writes, entries ${first} to ${last}`,
+  burstOutcome: "They came in one burst, and are committed.",
+  noNext: "Nothing new has happened.",
+  onlyButton: "Only the button opens what has waited.",
+  noPrevious: "There is no earlier step.",
+  ignoresF5: "F5 is off, since clickers send it.",
+  ignoresEscape: "After F5, press Esc twice.",
   blank: "Blank screen",
   show: "Show the picture again",
 };

@@ -11,6 +11,8 @@ import {
   withWrites,
 } from "../slow-motion/index.ts";
 import { type AppStore, type Session, type SlowMotion, sessionHistory } from "../store/index.ts";
+import { sumUpBurst } from "./burst-step.ts";
+import { clickerText } from "./clicker.text.ts";
 import { type Stop, StopFinder, isSameWin } from "./stops.ts";
 
 /** A recording that is this far ahead of where its speed would have brought it was sought. */
@@ -21,9 +23,11 @@ interface Stops {
   /** The stops that were opened, the latest last. */
   readonly shown: readonly Stop[];
   readonly waiting: readonly Stop[];
+  /** The stops that waited when the lecturer left. Only their button opens them. */
+  readonly putOff: readonly Stop[];
 }
 
-const NO_STOPS: Stops = { shown: [], waiting: [] };
+const NO_STOPS: Stops = { shown: [], waiting: [], putOff: [] };
 
 export class Clicker {
   readonly stops = createStore<Stops>(() => NO_STOPS);
@@ -47,8 +51,9 @@ export class Clicker {
     look();
 
     const timer = setInterval(look, LOOK_EVERY_MS);
-    const unsubscribe = this.#store.subscribe(({ cluster }, before) => {
+    const unsubscribe = this.#store.subscribe(({ cluster, slowMotion }, before) => {
       if (cluster !== before.cluster) queueMicrotask(look);
+      if (before.slowMotion && !slowMotion) this.#putOff();
     });
 
     return () => {
@@ -78,31 +83,54 @@ export class Clicker {
     const awaitsFrame = time?.playing === true && at === this.#lastLook.at;
     if (!awaitsFrame) this.#lastLook = look;
 
+    const isRunning = !slowMotion && !isSharing && (isRecording ? time?.playing : !time);
+    if (isRunning) this.#putOff();
+
     const found = this.#finder.take(session, at);
     if (found.length === 0) return;
-
-    // Stops that still wait in a running picture were put off, so the new ones come first.
-    const isRunning = !slowMotion && !isSharing && (isRecording ? time?.playing : !time);
-    const { waiting } = this.stops.getState();
-    this.stops.setState({ waiting: isRunning ? [...found, ...waiting] : [...waiting, ...found] });
+    this.stops.setState(({ waiting }) => ({ waiting: [...waiting, ...found] }));
     if (isRunning) this.#openNext();
   }
 
   /** Goes to the next step, or else to the next stop, or else lets the picture run. */
   goOn(): void {
-    const { slowMotion, showStep } = this.#store.getState();
+    this.#sumUpBurst();
+    const { slowMotion, time, showStep, showNotice } = this.#store.getState();
+    const { waiting, putOff } = this.stops.getState();
     if (slowMotion && slowMotion.step < slowMotion.replay.steps.length - 1) {
       showStep(slowMotion.step + 1);
-    } else if (this.stops.getState().waiting.length > 0) {
+    } else if (waiting.length > 0) {
       this.#openNext();
     } else {
+      const isRunning = slowMotion === undefined && (time?.playing ?? true);
+      if (isRunning) showNotice(putOff.length > 0 ? clickerText.onlyButton : clickerText.noNext);
+      this.#resume();
+    }
+  }
+
+  /** Opens the oldest stop that was put off. */
+  openPutOff(): void {
+    const { shown, putOff } = this.stops.getState();
+    const [next, ...rest] = putOff;
+    if (next === undefined) return;
+    this.stops.setState({ shown: [...shown, next], putOff: rest });
+    this.#open(next, "first");
+  }
+
+  /** Pauses a recording, and returns any other source to the present. */
+  escape(): void {
+    const { session } = this.#store.getState();
+    if (session?.name.type === "recording") {
+      session.playhead?.pause();
+    } else {
+      this.#putOff();
       this.#resume();
     }
   }
 
   /** Goes to the previous step, or else to the last step of the previous stop. */
   goBack(): void {
-    const { slowMotion, showStep } = this.#store.getState();
+    const { slowMotion, showStep, showNotice } = this.#store.getState();
     if (slowMotion && slowMotion.step > 0) return showStep(slowMotion.step - 1);
 
     const { shown, waiting } = this.stops.getState();
@@ -110,7 +138,7 @@ export class Clicker {
     const inView = latest && slowMotion && isReplayOf(latest, slowMotion) ? [latest] : [];
     const earlier = shown.slice(0, shown.length - inView.length);
     const previous = earlier.at(-1);
-    if (previous === undefined) return;
+    if (previous === undefined) return showNotice(clickerText.noPrevious);
 
     this.stops.setState({ shown: earlier, waiting: [...inView, ...waiting] });
     this.#open(previous, "last");
@@ -121,6 +149,29 @@ export class Clicker {
     if (name.type !== "recording") return name.type === "simulation" && look.at < last.at;
     const played = (look.wall - last.wall) * Math.max(look.speed, last.speed);
     return look.at < last.at || look.at > last.at + played + SEEK_MS;
+  }
+
+  #putOff(): void {
+    const { waiting, putOff } = this.stops.getState();
+    if (waiting.length > 0) this.stops.setState({ waiting: [], putOff: [...putOff, ...waiting] });
+  }
+
+  /** At the end of a write that began a burst, adds a step for all its writes. */
+  #sumUpBurst(): void {
+    const { session, slowMotion, replaceReplay } = this.#store.getState();
+    if (session === undefined || slowMotion?.replay.type !== "write") return;
+
+    const { replay, step } = slowMotion;
+    const { entry, steps } = replay;
+    const last = this.#finder?.endOfBurst(entry) ?? entry.index;
+    const isSummedUp = steps[step]?.write?.entry.index !== entry.index;
+    if (step < steps.length - 1 || last === entry.index || isSummedUp) return;
+
+    withWrites(this.#store, ({ writeReplayOf }) => {
+      const end = writeReplayOf(session, { ...entry, index: last })?.steps.at(-1);
+      const sum = end && sumUpBurst(replay, last, end);
+      if (sum) replaceReplay({ ...replay, steps: [...steps, sum], isComplete: true });
+    });
   }
 
   #openNext(): void {

@@ -49,8 +49,8 @@ test("a lecture on five pfsd daemons stops at each win and write, and at nothing
   ]);
 });
 
-/** The entries at which three members stop, if they commit one at each of these times. */
-function stopsAt(times: readonly number[], since = 0): readonly number[] {
+/** The first and last entry of each stop's burst, if three members commit one at each of these times. */
+function burstsAt(times: readonly number[], since = 0, lookEveryMs = 100) {
   const { live, advance } = fakePage(undefined, 65_536);
   const indexes: number[] = [];
   let finder: StopFinder | undefined;
@@ -68,12 +68,15 @@ function stopsAt(times: readonly number[], since = 0): readonly number[] {
     }
 
     if (at === since) finder = new StopFinder(live, instant(at));
-    const stops = finder?.take(live, instant(at)) ?? [];
+    const stops = (at % lookEveryMs === 0 && finder?.take(live, instant(at))) || [];
     indexes.push(...stops.flatMap((stop) => (stop.type === "write" ? stop.entry.index : [])));
   }
 
-  return indexes;
+  return indexes.map((index) => [index, finder?.endOfBurst({ index, term: 1 })] as const);
 }
+
+const stopsAt = (times: readonly number[], since = 0): readonly number[] =>
+  burstsAt(times, since).map(([index]) => index);
 
 const series = (from: number, count: number, everyMs: number): readonly number[] =>
   Array.from({ length: count }, (_, n) => from + n * everyMs);
@@ -81,6 +84,15 @@ const series = (from: number, count: number, everyMs: number): readonly number[]
 test("each write after a pause is a stop, and a burst is one", () => {
   expect(stopsAt(series(1_000, 3, 4_000))).toEqual([2, 3, 4]);
   expect(stopsAt([...series(1_000, 10, 100), ...series(8_000, 10, 1_000)])).toEqual([2, 12]);
+});
+
+test("a stop knows where its burst ends, also if that is long or the page looks late", () => {
+  expect(burstsAt([1_000, ...series(6_000, 30, 100)])).toEqual([
+    [2, 2],
+    [3, 32],
+  ]);
+  expect(burstsAt(series(1_000, 60, 100))).toEqual([[2, 61]]);
+  expect(burstsAt(series(1_000, 20, 1_000), 0, 4_000)).toEqual([[2, 21]]);
 });
 
 test("a burst that began before the switch was on is no stop", () => {

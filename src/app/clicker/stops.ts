@@ -34,13 +34,22 @@ export type Stop =
 /** A write is looked for among this many entries, since a no-op or a new member may come first. */
 const TRIED_ENTRIES = 4;
 
+/** `ts` is by the source's clock, which is right even if the page has fallen behind. */
+interface CommitTime {
+  readonly at: number;
+  readonly ts?: number | undefined;
+}
+
 export class StopFinder {
   /** Only what comes after this instant is a stop. */
   readonly #since: Instant;
   readonly #wins: Election[] = [];
   readonly #termsWithLoss = new Set<number>();
   #commitIndex: number;
-  #lastWriteAt: number;
+  /** When the newest write was committed. */
+  #lastCommit: CommitTime = { at: -Infinity };
+  /** The bursts that began with a stop, the latest last. Only that one may still grow. */
+  readonly #bursts: { readonly entry: EntryId; last: number }[] = [];
   #lastRequestAt: Instant;
 
   constructor(session: Session, since: Instant) {
@@ -49,7 +58,7 @@ export class StopFinder {
     this.#since = since;
     this.#lastRequestAt = since;
     this.#commitIndex = newest?.last ?? 0;
-    this.#lastWriteAt = write?.committed?.at ?? -Infinity;
+    this.#lastCommit = write?.committed ?? this.#lastCommit;
   }
 
   /** The stops up to `now` that no earlier call has returned, the oldest first. */
@@ -60,6 +69,12 @@ export class StopFinder {
       ...this.#takeRequest(session, now),
     ];
     return [...this.#takeElections(session, now), ...writes].toSorted((a, b) => a.at - b.at);
+  }
+
+  /** The index of the last entry so far in the burst that this stop's write began. */
+  endOfBurst({ index, term }: EntryId): number {
+    const burst = this.#bursts.find(({ entry }) => entry.index === index && entry.term === term);
+    return burst?.last ?? index;
   }
 
   #takeElections(session: Session, now: Instant): readonly Stop[] {
@@ -74,22 +89,48 @@ export class StopFinder {
   }
 
   #takeCommit(session: Session, now: Instant): readonly Stop[] {
-    const view = replicatedLogOf(session).viewAt(now);
+    const history = replicatedLogOf(session);
+    const view = history.viewAt(now);
     const before = this.#commitIndex;
-    if (view.type === "bars") this.#commitIndex = view.commitIndex ?? view.head;
+    if (view.type === "bars") {
+      // A long burst turns the cells into bars, and goes on.
+      const { commitIndex = before } = view;
+      if (commitIndex > before && isInBurst(this.#lastCommit, { at: now })) {
+        this.#extendBurst(before, () => commitIndex);
+        this.#lastCommit = { at: now };
+      }
+      this.#commitIndex = view.commitIndex ?? view.head;
+    }
     if (view.type !== "cells") return [];
 
-    this.#commitIndex = view.committed.at(-1)?.last ?? before;
-    if (this.#commitIndex <= before) return [];
+    const newest = view.committed.at(-1);
+    this.#commitIndex = newest?.last ?? before;
+    if (newest === undefined || newest.last <= before) return [];
 
-    const isInBurst = now - this.#lastWriteAt < BURST_PAUSE_MS;
-    const write = isInBurst
-      ? undefined
-      : view.committed.map((run) => findWrite(session, run, before + 1)).find(Boolean);
-    if (isInBurst || write) this.#lastWriteAt = now;
+    // A look may come late, so the pause is measured between the commits themselves.
+    const write = view.committed.map((run) => findWrite(session, run, before + 1)).find(Boolean);
+    const isContinued = isInBurst(this.#lastCommit, write?.committed ?? { at: now });
+    if (!isContinued && write === undefined) return [];
+    const { committed } = history.write({ index: newest.last, term: newest.term }) ?? {};
+    this.#lastCommit = committed ?? { at: now };
 
     const at = write?.committed?.at;
-    return write && at !== undefined && at > this.#since ? [stopOf("write", write, at)] : [];
+    const isStop = !isContinued && write !== undefined && at !== undefined && at > this.#since;
+    if (isStop) {
+      this.#bursts.push({ entry: { index: write.index, term: write.term }, last: before });
+    }
+
+    if (isStop || isContinued) {
+      this.#extendBurst(before, (term) => view.committed.find((run) => run.term === term)?.last);
+    }
+
+    return isStop ? [stopOf("write", write, at)] : [];
+  }
+
+  /** Extends the latest burst, if it ends at `before`, to the last committed entry of its term. */
+  #extendBurst(before: number, lastOfTerm: (term: number) => number | undefined): void {
+    const burst = this.#bursts.at(-1);
+    if (burst?.last === before) burst.last = lastOfTerm(burst.entry.term) ?? before;
   }
 
   #takeRequest(session: Session, now: Instant): readonly Stop[] {
@@ -115,6 +156,11 @@ export class StopFinder {
     const write = clientWritesIn(session, { first, last, term }, index)[0];
     return write && at > this.#since ? [stopOf("lost write", write, at)] : [];
   }
+}
+
+function isInBurst(before: CommitTime, { at, ts }: CommitTime): boolean {
+  const pause = ts === undefined || before.ts === undefined ? at - before.at : ts - before.ts;
+  return pause < BURST_PAUSE_MS;
 }
 
 /** Late reports may add an election's term, or move its end. */

@@ -1,6 +1,6 @@
 /** Runs a `Clicker` for the open source while the projector's switch is on, and gives it the keys. */
 import { useEffect, useMemo } from "react";
-import { CLICKER_KEYS } from "../keys/keys.ts";
+import { CLICKER_KEYS, SLOW_MOTION_KEYS } from "../keys/keys.ts";
 import { useAppStore, usePage, useStepKeys } from "../ui/page/index.ts";
 import { useWaitsForClicker } from "../ui/projector.ts";
 import { Clicker } from "./clicker.ts";
@@ -21,5 +21,13 @@ export function useClicker(): Clicker | undefined {
     CLICKER_KEYS,
     clicker ? { goOn: () => clicker.goOn(), goBack: () => clicker.goBack() } : {},
   );
+
+  // Slow motion and the share panel take Esc themselves.
+  const canEscape = useAppStore(({ session, time, slowMotion, isSharing }) => {
+    if (slowMotion !== undefined || isSharing) return false;
+    return session?.name.type === "recording" ? time?.playing === true : time !== undefined;
+  });
+  useStepKeys(SLOW_MOTION_KEYS, clicker && canEscape ? { leave: () => clicker.escape() } : {});
+
   return clicker;
 }

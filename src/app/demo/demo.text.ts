@@ -40,6 +40,7 @@ export const demoText = {
   },
   theLeader: "the leader",
   notLive: "Go back to live to act on the cluster.",
+  inSlowMotion: "Leave slow motion with Esc to act on the cluster.",
   unreachable: "The demo doesn't answer. Is it still running?",
   watch: (port: number) => `Watch port ${port}`,
   taken: (address: string) =>

@@ -37,9 +37,11 @@ export function useDemoKeys(press: (action: DemoAction) => void): void {
   useEscapeToDeselect();
   useKeys(DEMO_KEYS, isInScope, (action) => {
     const { slowMotion, time, showNotice } = store.getState();
-    if (action === undefined || slowMotion !== undefined) return false;
+    if (action === undefined) return false;
 
-    if (time === undefined) {
+    if (slowMotion !== undefined) {
+      showNotice(demoText.inSlowMotion);
+    } else if (time === undefined) {
       press(action);
     } else {
       showNotice(demoText.notLive);

@@ -5,6 +5,7 @@ import type { DemoChoices, DemoCommand } from "../../core/stream/protocol/index.
 import { fetchFromServer } from "../sources/index.ts";
 import type { AppState, DemoRemote } from "../store/index.ts";
 import { useAppStore, usePage, useSampled } from "../ui/page/index.ts";
+import { useWaitsForClicker } from "../ui/projector.ts";
 import { demoText } from "./demo.text.ts";
 
 /**
@@ -43,6 +44,7 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
   // Without a command, this only refreshes the choices.
   const send = useCallback(
     (command?: DemoCommand): void => {
+      const isPress = command !== undefined && command.action !== "end-script";
       const complain = (sentence: string): void => command && store.getState().showError(sentence);
       const request = async (): Promise<void> => {
         const at = store.getState().session?.liveTime() ?? START;
@@ -56,9 +58,11 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
         setChoices(next);
         const answeredAt = store.getState().session?.liveTime() ?? at;
         const hasCutLink = response.ok && command?.action === "cut-link";
-        if (sentence !== undefined) setLastPress({ at, answeredAt, sentence, hasCutLink });
+        if (isPress && sentence !== undefined) {
+          setLastPress({ at, answeredAt, sentence, hasCutLink });
+        }
       };
-      if (command) actions.goLive();
+      if (isPress) actions.goLive();
 
       // Requests are sent one at a time, so that a write never overtakes the split before it.
       queue.current = queue.current.then(request).catch(() => complain(demoText.unreachable));
@@ -71,6 +75,13 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
     if (states !== undefined) send();
   }, [states, send]);
   const isOnline = states !== undefined;
+
+  // Otherwise the script's writes would be stops without end.
+  const waitsForClicker = useWaitsForClicker();
+  useEffect(() => {
+    if (isOnline && waitsForClicker) send({ action: "end-script" });
+  }, [isOnline, waitsForClicker, send]);
+
   useLayoutEffect(() => {
     store.getState().setDemo(isOnline && choices ? { ...choices, send, lastPress } : undefined);
   }, [store, isOnline, choices, send, lastPress]);

@@ -146,6 +146,8 @@ function Progress({ replay, step }: SlowMotion) {
   const { title, steps, notes, isTimedAsReceived } = replay;
   const isSimulation = useAppStore(({ simulation }) => simulation !== undefined);
   const format = useAppStore(instantFormat);
+  // The share panel shows the notice itself.
+  const notice = useAppStore((state) => (state.isSharing ? undefined : state.notice));
   const waited = steps[step]?.waited;
   const single = steps[step]?.parts ? -1 : (unfoldedStepIndex({ replay, step }) ?? -1);
   const section =
@@ -161,7 +163,10 @@ function Progress({ replay, step }: SlowMotion) {
 
   return (
     <div className="step-progress">
-      <h2 className="ellipsis">
+      <p className="notice ellipsis" role="status">
+        {notice}
+      </p>
+      <h2 className="ellipsis" hidden={notice !== undefined}>
         <bdi>{title}</bdi>
       </h2>
       <p className="step-place muted ellipsis">

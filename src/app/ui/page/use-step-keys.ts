@@ -5,6 +5,7 @@
 import { useEffectEvent, useLayoutEffect } from "react";
 import { digitOf, hasModifier } from "../../keys/key-press.ts";
 import { type KeyAction, type KeyTable, actionOf } from "../../keys/key-table.ts";
+import { isProjected } from "../projector.ts";
 import { isDialogOrMenuOpen } from "./use-keys.ts";
 
 const TYPED_IN =
@@ -27,6 +28,10 @@ export function useStepKeys<Table extends KeyTable>(
     if (act === undefined || hasModifier(event)) return;
     if (isDialogOrMenuOpen()) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;
+
+    // ↑ and ↓ scroll, except on a projector, and always choose in a list.
+    const isVertical = event.key === "ArrowUp" || event.key === "ArrowDown";
+    if (isVertical && (!isProjected() || document.activeElement?.matches("select"))) return;
 
     // Leave Space to a focused button or list. The exception is a lesson's button for the next
     // step, which still has the focus from starting this one.

@@ -26,7 +26,8 @@ export type RetryAction = "retry" | "retry-as-new";
 
 /** One press. It is posted as `ACTION?member=UUID&peer=UUID&request=ID`. */
 export type DemoCommand =
-  | { readonly action: DemoAction | StoryAction }
+  // Every command ends the demo's script. `end-script` does nothing else.
+  | { readonly action: DemoAction | StoryAction | "end-script" }
   | { readonly action: MemberAction; readonly member: string }
   | { readonly action: "cut-link" | "mend-link"; readonly member: string; readonly peer: string }
   // A retry goes to the leader of the highest term, or else to the member that was asked before.
