@@ -354,6 +354,8 @@ test("in a full legend, marks that are over give way to one that is drawn", asyn
 }) => {
   const entry = (name: string) => page.locator(".legend-recent").getByText(name, { exact: true });
   await page.setViewportSize({ width: 360, height: 664 });
+  // No packet waits then, so all marks of the election come and go together.
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await raftglass.show(exporter.address);
   await raftglass.complete();
 

@@ -2,6 +2,7 @@
 import { useSyncExternalStore } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
+import { drawnState } from "../store/drawing.ts";
 import type { StageControls } from "../store/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
 
@@ -12,9 +13,11 @@ export function NodeTip({ stage }: { stage: StageControls }) {
   );
 
   const uuid = place && stage.hovered;
-  const text = useAppStore(({ cluster, isLastKnown, slowMotion }) => {
+  const text = useAppStore((state) => {
+    if (uuid === undefined) return undefined;
+    const { cluster, isLastKnown, slowMotion } = drawnState(state);
     const drawn = slowMotion?.replay.steps[slowMotion.step]?.cluster ?? cluster;
-    const node = uuid === undefined ? undefined : drawn.nodes.get(uuid);
+    const node = drawn.nodes.get(uuid);
     if (node === undefined) return undefined;
     const status = nodeStatusText(node, drawn, isLastKnown && drawn === cluster);
     return [fullName(node), status, displayText(node.addr)].filter(Boolean).join(" · ");

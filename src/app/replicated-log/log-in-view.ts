@@ -10,7 +10,6 @@ import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import { type AppState, ongoingProblems, splitInView } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { reportsInView } from "../store/reports-in-view.ts";
-import { logInstant } from "../store/log-instant.ts";
 import { type BarsPicture, barsPicture } from "./bars-picture.ts";
 import { type CellsPicture, cellsPicture } from "./cells-picture.ts";
 
@@ -31,7 +30,7 @@ export function logInView(state: AppState): LogInView | undefined {
 
   const history = replicatedLogOf(session);
   const at = step ? instantOfStep(step, history) : session.playheadTime();
-  const view = history.viewAt(step ? at : logInstant(state, at));
+  const view = history.viewAt(at);
   if (view.type === "none") return undefined;
   if (view.type === "cells") return cellsPicture(view, context);
 

@@ -33,10 +33,16 @@ export function captionOf(appState: AppState, title: string, scene?: Scene): Ima
 
 /**
  * Returns the caption of a video frame. It always has the same parts, so its height is constant.
+ * Its words are about the moment that is `drawn`, and only its clock runs on.
  */
-export function filmCaptionOf(appState: AppState, title: string, scene: Scene): ImageCaption {
+export function filmCaptionOf(
+  appState: AppState,
+  title: string,
+  scene: Scene,
+  drawn = appState,
+): ImageCaption {
   const details = joined([timeText(appState, 1), sourceText(appState)]);
-  const state = joined([stateText(appState), lastChangeText(appState)]);
+  const state = joined([stateText(drawn), lastChangeText(drawn)]);
   return { title, details, state, legend: legendOf(appState, scene), isFilm: true };
 }
 

@@ -1,8 +1,9 @@
 /** Films a time range: the graph with its caption, while the page plays it. */
-import { type Instant, instant } from "../../core/base/index.ts";
+import { type Instant, instant, memoizeWeak } from "../../core/base/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { ScenePainter, canvasPen } from "../graph/paint/index.ts";
-import type { Actions, AppStore } from "../store/index.ts";
+import { Drawing } from "../store/drawing.ts";
+import type { Actions, AppStore, Session } from "../store/index.ts";
 import { filmCaptionOf } from "./caption.ts";
 import type { ImageComposer } from "./image-scene.ts";
 import { captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
@@ -131,11 +132,14 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
 
   let graphHeight = 0;
   let drawnAt = -Infinity;
+  // The video has its own drawn moment, since the page may show none, as with reduced motion.
+  const drawingOf = memoizeWeak((session: Session) => new Drawing(session));
 
   return () => {
     const now = performance.now();
     const state = { ...store.getState(), slowMotion: undefined };
-    const composed = composer.compose(state, theme, now - drawnAt);
+    const drawn = state.session ? drawingOf(state.session).read(state) : { state };
+    const composed = composer.compose(state, theme, now - drawnAt, drawn);
     drawnAt = now;
     if (composed === undefined) return;
 
@@ -143,7 +147,7 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
     const { width, height } = scene.size;
     painter.resize(width, height, Math.max(1, VIDEO_WIDTH / width));
     painter.paint(scene, backdropChanged);
-    const layout = captionLayout(filmCaptionOf(state, title, scene));
+    const layout = captionLayout(filmCaptionOf(state, title, scene, drawn.state));
     if (graphHeight === 0) {
       // Set the canvas size on the first frame only, so that it stays fixed even if nodes join.
       canvas.width = evenPixels(graph.width);

@@ -1,5 +1,5 @@
 /** Counts the votes at the instant in view, once for the graph, the summary and saved images. */
-import { memoizeWeak } from "../../core/base/index.ts";
+import { instant, memoizeWeak } from "../../core/base/index.ts";
 import {
   LiveVoteCounter,
   type LiveVotes,
@@ -16,7 +16,10 @@ const counterOf = memoizeWeak((eventLog: EventLog) => new LiveVoteCounter(eventL
 export function votesInView(state: AppState): LiveVotes {
   const { session, cluster } = state;
   if (session === undefined || !isCounted(state)) return NO_VOTES;
-  return counterOf(session.eventLog).at(cluster, session.playheadTime());
+
+  // A drawn moment may end among the votes of one instant, and is then dated just before it.
+  const at = instant(Math.max(session.playheadTime(), session.eventLog.lastAt));
+  return counterOf(session.eventLog).at(cluster, at);
 }
 
 /** Why the rounds of voting in this scope have failed. */

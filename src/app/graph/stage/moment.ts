@@ -3,7 +3,8 @@ import { START } from "../../../core/base/index.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import type { AppState } from "../../store/index.ts";
+import type { Drawn } from "../../store/drawing.ts";
+import type { AppState, Session } from "../../store/index.ts";
 import { reportsInView } from "../../store/reports-in-view.ts";
 import { drawnCutLinks, drawnSplit } from "../../store/split-in-view.ts";
 import { votesInView } from "../../store/votes-in-view.ts";
@@ -40,6 +41,16 @@ function momentOf(state: AppState): Moment {
         greyed: false,
         isLastKnown: false,
       };
+}
+
+/** Like `layOutMoment`, for a running picture. Its packets fly by the clock of `session`. */
+export function layOutDrawn(layout: Layout, session: Session, { state, plans, held }: Drawn) {
+  const moment = layOutMoment(layout, state);
+  if (held === undefined) return { ...moment, plans };
+
+  // The votes of a moment that is held don't change as time passes.
+  const votes = { tallies: moment.votes?.tallies ?? [], nextAt: Infinity };
+  return { ...moment, at: session.playheadTime(), votes, plans, held };
 }
 
 /** Updates the layout's nodes and partition sides, and returns the moment to draw. */

@@ -4,6 +4,7 @@
  * React components select from this state, and the graph reads it in each frame.
  */
 import type { Duration, Instant } from "../../../core/base/index.ts";
+import type { DrawnMoment } from "../../../core/picture/order/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "../../../core/stream/cluster/index.ts";
 import { NO_COUNTS, type ProtocolCounts } from "../../../core/stream/observer/index.ts";
 import type { SourceStatus } from "../../sources/index.ts";
@@ -44,12 +45,19 @@ interface Staleness {
   readonly isLastKnown: boolean;
 }
 
-export interface ObservedState extends Observation, Tables, Staleness {}
+export interface ObservedState extends Observation, Tables, Staleness {
+  /**
+   * The moment that the graph has last drawn, while that is not the true one. It only tells React
+   * when to look again: `drawnState` has the moment's cluster.
+   */
+  readonly drawn: DrawnMoment | undefined;
+}
 
 export interface ObservedActions {
   /** Stores the newest cluster and connection, and the tables too if they are due for an update. */
   publishObservation: (observation: Observation & Partial<Tables>) => void;
   publishCounts: (counts: ProtocolCounts) => void;
+  publishDrawn: (drawn: DrawnMoment | undefined) => void;
   setStaleness: (staleness: Staleness) => void;
 }
 
@@ -66,12 +74,16 @@ export const CLUSTER_RESET: ObservedState = {
   counts: NO_COUNTS,
   greyed: false,
   isLastKnown: false,
+  drawn: undefined,
 };
 
 export const createClusterSlice: Slice<ObservedState & ObservedActions> = (set, get) => ({
   ...CLUSTER_RESET,
   publishObservation: (observation) => set(observation),
   publishCounts: (counts) => set({ counts }),
+  publishDrawn(drawn) {
+    if (drawn !== get().drawn) set({ drawn });
+  },
   setStaleness({ greyed, isLastKnown }) {
     if (greyed !== get().greyed || isLastKnown !== get().isLastKnown) set({ greyed, isLastKnown });
   },

@@ -9,6 +9,8 @@ import { PastTraffic } from "./past-traffic.ts";
 interface PastEventLog extends EventLog {
   /** Ends the event log after the records of that instant. */
   moveTo(at: Instant): void;
+  /** Ends it before the record with this sequence number. */
+  endAt(next: number): void;
 }
 
 export function createPastEventLog(whole: EventLog): PastEventLog {
@@ -19,6 +21,11 @@ export function createPastEventLog(whole: EventLog): PastEventLog {
   const seqAfter = (at: Instant): number => {
     const isAfter = (seq: number): boolean => (whole.columns.at[whole.indexOf(seq)] ?? 0) > at;
     return firstIndexWhere(whole.first, whole.next, isAfter);
+  };
+
+  const endAt = (to: number): void => {
+    if (to < next) cuts += 1;
+    next = to;
   };
 
   return {
@@ -72,11 +79,8 @@ export function createPastEventLog(whole: EventLog): PastEventLog {
     voteFactsAt: (seq) => whole.voteFactsAt(seq),
     noteAt: (seq) => (seq < next ? whole.noteAt(seq) : undefined),
     seqAt: (at) => Math.min(whole.seqAt(at), next),
-    moveTo(at) {
-      const to = seqAfter(at);
-      if (to < next) cuts += 1;
-      next = to;
-    },
+    moveTo: (at) => endAt(seqAfter(at)),
+    endAt,
     appendEvent: () => readOnly(),
     appendNote: () => readOnly(),
     cut: () => readOnly(),

@@ -1,5 +1,6 @@
 /** Rebuilds an observer's earlier state from the last copy in the journal and what came since. */
-import { type Instant, firstIndexWhere } from "../../base/index.ts";
+import { type Instant, firstIndexWhere, instant } from "../../base/index.ts";
+import { type Cluster, isNews } from "../../stream/cluster/index.ts";
 import {
   SegmentReader,
   type JournalEntry,
@@ -13,6 +14,9 @@ interface Reading<Status extends ConnectionStatus> {
   readonly reader: SegmentReader<Status>;
   readonly observer: Observer<Status>;
 }
+
+/** Less than the difference between any two instants. */
+const JUST_MS = 0.0005;
 
 export class PastObserver<Status extends ConnectionStatus> {
   readonly #journal: ObserverJournal<Status>;
@@ -55,6 +59,31 @@ export class PastObserver<Status extends ConnectionStatus> {
     }
 
     return observer;
+  }
+
+  /**
+   * Returns the cluster in the course of one instant, which may have many messages: after as many of
+   * them as bring no more than `changes` changes that are news.
+   */
+  clusterDuring(at: Instant, changes: number): Cluster {
+    const before = this.at(instant(at - JUST_MS));
+    const reader = this.#reading?.reader;
+    // The reading stops within a frame, from where it can't go on.
+    this.#reading = undefined;
+
+    let { cluster } = before;
+    let count = 0;
+    for (let entry = reader?.next(at); entry !== undefined; entry = reader?.next(at)) {
+      for (const one of "decoded" in entry ? entry.decoded : []) {
+        before.apply(one, entry.at, (change) => {
+          count += Number(isNews(change));
+        });
+        if (count > changes) return cluster;
+        cluster = before.cluster;
+      }
+    }
+
+    return cluster;
   }
 
   /** The last segment that begins at the instant or before; else the first. */

@@ -7,21 +7,67 @@ export class Endings {
   readonly #gaveUpAt = new Map<number, number>();
   readonly #steppedBackAt = new Map<number, number>();
   readonly #stoodAt = new Map<number, number>();
+  /** These three have only what was drawn in its order, since all else comes too fast to be read. */
+  readonly #answeredAt = new Map<number, number>();
+  readonly #wonAt = new Map<number, number>();
+  #campaign = { candidate: -1, at: -Infinity };
+  readonly #lastChanges = new Map<number, { readonly changedAt: number; readonly at: number }>();
 
-  onNote(eventLog: EventLog, seq: number): void {
+  /** `at` is when the note is drawn. */
+  onNote(eventLog: EventLog, seq: number, at: number): void {
     const note = eventLog.noteAt(seq);
     if (note?.type !== "change") return;
 
-    const { at, before, after } = note.change;
+    const { before, after } = note.change;
     if (before === undefined || after === undefined) return;
 
     const node = eventLog.uuids.find(after.uuid);
     if (node === undefined) return;
 
+    const { changedAt } = after;
+    if (changedAt !== before.changedAt && changedAt === note.change.at) {
+      this.#lastChanges.set(node, { changedAt, at });
+    }
+
+    const isWin = before.role !== "leader" && after.role === "leader";
+    if (isWin && at > note.change.at) this.#wonAt.set(node, at);
     if (before.isInactive && !after.isInactive) this.#cameBackAt.set(node, at);
     if (before.role === "candidate" && after.role === "follower") this.#gaveUpAt.set(node, at);
     if (isCalling(before.role) && after.role === "follower") this.#steppedBackAt.set(node, at);
     if (!isCalling(before.role) && isCalling(after.role)) this.#stoodAt.set(node, at);
+  }
+
+  /** When the last campaign began to ask for votes. Earlier ones make room for it. */
+  get askedAt(): number {
+    return this.#campaign.at;
+  }
+
+  /** Notes that a request for a vote sets out. A candidate asks anew only after it was answered. */
+  onRequest(candidate: number, at: number): void {
+    const last = this.#campaign;
+    const isNew = candidate !== last.candidate || this.answeredAt(candidate) > last.at;
+    if (isNew) this.#campaign = { candidate, at };
+  }
+
+  /** Notes that a vote, which has waited for its request, sets out for the candidate. */
+  onVote(candidate: number, at: number): void {
+    this.#answeredAt.set(candidate, at);
+  }
+
+  /** When the picture last moved on from the node's requests for votes to the answers. */
+  answeredAt(node: number): number {
+    return this.#answeredAt.get(node) ?? -Infinity;
+  }
+
+  /** When the picture last moved on from the node's votes to its crown. */
+  wonAt(node: number): number {
+    return this.#wonAt.get(node) ?? -Infinity;
+  }
+
+  /** When the change was drawn that the node had at `changedAt`. */
+  shownAt(node: number, changedAt: number): number {
+    const last = this.#lastChanges.get(node);
+    return last?.changedAt === changedAt ? last.at : changedAt;
   }
 
   /** When the node last came back after being down; -Infinity if it never did. */

@@ -7,9 +7,13 @@ export { type Plate, pill } from "./plates.ts";
 export { type StepArrow, labelStep, stepArrows } from "./step-arrows.ts";
 export {
   DEFAULT_FLIGHT_MS,
+  HURRIED_MS,
   LOST_AT,
+  type Plans,
+  type RecordPlan,
   TIMED_RECORDS,
   flightMsOf,
+  isFloodAt,
   longestFlightMs,
 } from "./timetable.ts";
 export { type EdgeLook, type IsLossOver, decideEdgeLooks, isSameLook } from "./traffic-arrows.ts";

@@ -16,11 +16,11 @@ export class LastCalls {
     this.#calledAt[node] = at;
   }
 
-  onNote(eventLog: EventLog, seq: number): void {
+  onNote(eventLog: EventLog, seq: number, at: number): void {
     const note = eventLog.noteAt(seq);
     if (note?.type !== "change") return;
 
-    const { at, before, after } = note.change;
+    const { before, after } = note.change;
     const node = after && eventLog.uuids.find(after.uuid);
     if (node === undefined) return;
 

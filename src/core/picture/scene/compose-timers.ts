@@ -48,7 +48,7 @@ export function composeTimers(
   timers: ElectionTimers,
 ): ComposedTimers {
   const { cluster, layout, step, greyed, isLastKnown, reducedMotion } = picture;
-  const at = step?.at ?? picture.at;
+  const at = step?.at ?? picture.held?.at ?? picture.at;
   const isStepped = reducedMotion && picture.standsStill !== true;
   const rings: SceneTimer[] = [];
   let nextAt = Infinity;
@@ -79,7 +79,7 @@ export function composeTimers(
     rings.push({ ...size, ...timer, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0, share, doubt });
   }
 
-  return { rings, nextAt: step === undefined ? nextAt : Infinity };
+  return { rings, nextAt: (step ?? picture.held) === undefined ? nextAt : Infinity };
 }
 
 /**

@@ -4,10 +4,12 @@ import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import type { ElectionTimers } from "../../stream/observer/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
+import type { DrawnMoment } from "../order/index.ts";
 
 interface OverdueInput {
   readonly cluster: Cluster;
   readonly at: Instant;
+  readonly held?: DrawnMoment | undefined;
   readonly greyed: boolean;
   readonly isLastKnown?: boolean;
   readonly step?: ReplayStep | undefined;
@@ -24,7 +26,8 @@ export interface OverdueHeartbeats {
 const SECOND = 1_000;
 
 export function findOverdueHeartbeats(picture: OverdueInput): OverdueHeartbeats {
-  const { timers, cluster, at, step, greyed, isLastKnown } = picture;
+  const { timers, cluster, held, step, greyed, isLastKnown } = picture;
+  const at = held?.at ?? picture.at;
   const texts = new Map<string, string>();
   let nextAt = Infinity;
   const isLost = greyed || (isLastKnown === true && !timers?.isWaiting(cluster));
@@ -46,5 +49,5 @@ export function findOverdueHeartbeats(picture: OverdueInput): OverdueHeartbeats 
     }
   }
 
-  return { texts, nextAt };
+  return { texts, nextAt: held === undefined ? nextAt : Infinity };
 }

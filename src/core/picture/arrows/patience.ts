@@ -1,0 +1,29 @@
+/** Decides how long an arrow may be silent before it fades. */
+
+/** A regular arrow fades after this many of its pauses. */
+const MISSED = 2.5;
+/** No arrow fades sooner, so that a hiccup doesn't make it flicker. */
+const SHORTEST_MS = 1_500;
+/** Traffic is regular if `nearly` its longest pause has come `times` times, and fills most of the time. */
+const REGULAR = { times: 3, nearly: 0.8 };
+
+/**
+ * Returns how long a silence must last to be unusual after these pauses between messages. With a
+ * heartbeat each second that is 2.5 s, whatever other messages come between them. Irregular traffic
+ * may just be pausing, so it gets Infinity.
+ */
+export function findPatienceMs(pausesMs: readonly number[]): number {
+  if (pausesMs.length < REGULAR.times) return Infinity;
+
+  let longestMs = 0;
+  for (const ms of pausesMs) longestMs = Math.max(longestMs, ms);
+  if (MISSED * longestMs <= SHORTEST_MS) return SHORTEST_MS;
+
+  const usual = pausesMs.filter((ms) => ms >= longestMs * REGULAR.nearly);
+  const isRegular = usual.length >= REGULAR.times && 2 * sum(usual) > sum(pausesMs);
+  return isRegular ? MISSED * longestMs : Infinity;
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

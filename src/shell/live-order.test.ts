@@ -1,0 +1,343 @@
+/** What a running picture shows of an election and a write that take a few milliseconds. */
+import { describe, expect, it } from "vitest";
+import { drawnPage } from "../../tests/support/app/drawn-page.ts";
+import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { openPlayhead } from "../app/playback/past-playhead.ts";
+import { Drawing } from "../app/store/drawing.ts";
+import { instant } from "../core/base/index.ts";
+import { leadersOf, statusOf } from "../core/stream/cluster/index.ts";
+
+type Surroundings = Parameters<ReturnType<typeof drawnPage>["frame"]>[0];
+
+/** An exporter without extensions, whose leader a is `current`. A message takes `gapMs`. */
+function watch({ names = "abcde", gapMs = 1, more = {}, heartbeat = "heartbeat" } = {}) {
+  const page = fakePage(undefined, 65_536);
+  const drawn = drawnPage(page.store);
+  let now = 0;
+
+  const send = (type: string, data: object): void => {
+    page.advance(now, JSON.stringify({ type, data }));
+    now += gapMs;
+  };
+  const nodeOf = (uuid: string, role: string) => ({
+    uuid,
+    commonName: uuid,
+    state: uuid === "a" ? `current|${role}` : role,
+  });
+  const become = (uuid: string, role: string): void =>
+    send("nodechange", { action: "update", node: nodeOf(uuid, role) });
+  const say = (source: string, target: string, details: string): void =>
+    send("event", { source, target, details, ...more });
+  const call = (caller: string, others: string, request: string, reply: string): void => {
+    for (const other of others) say(caller, other, request);
+    for (const other of others) say(other, caller, reply);
+  };
+
+  const look = (surroundings?: Surroundings) => {
+    page.advance(now);
+    const frame = drawn.frame(surroundings);
+    const { packets, kindName, rings } = frame.scene;
+    const kinds = Array.from(packets.kind.subarray(0, packets.count), kindName);
+
+    return {
+      ...frame,
+      roleOf: (uuid: string) => statusOf(frame.picture.cluster.nodes.get(uuid)!),
+      votes: [...rings.values()].map(({ votes }) => votes.granted).join(),
+      flying: [...new Set(kinds)].join(),
+    };
+  };
+
+  /** What `read` gives in each frame of this time, without repeats. */
+  const film = (ms: number, read: (frame: ReturnType<typeof look>) => string): string[] => {
+    const seen: string[] = [];
+    for (const end = now + ms; now < end; now += 20) {
+      const text = read(look());
+      if (text !== "" && text !== seen.at(-1)) seen.push(text);
+    }
+    return seen;
+  };
+
+  const others = (of: string): string => names.replace(of, "");
+  const beat = (leader: string, followers = others(leader)): void =>
+    call(leader, followers, heartbeat, `${heartbeat}-reply`);
+
+  send("state", { nodes: Array.from(names, (n) => nodeOf(n, n === "a" ? "leader" : "follower")) });
+  for (let count = 0; count < 8; count += 1) {
+    beat("a");
+    look();
+    now += 500;
+  }
+
+  return {
+    page,
+    drawn,
+    become,
+    say,
+    call,
+    look,
+    film,
+    beat,
+    now: () => now,
+    pass: (ms: number): void => {
+      now += ms;
+    },
+    write: (): void => {
+      say("b", "a", "write-request");
+      call("a", others("a"), "append-entries", "append-entries-reply");
+    },
+    /** b wins with the votes of all but a. */
+    elect: ({ isDeathReported = true } = {}): void => {
+      if (isDeathReported) become("a", "inactive");
+      now += 1_500;
+      look();
+      become("b", "candidate");
+      call("b", names.slice(2), "request-vote", "vote-granted");
+      become("b", "leader");
+      beat("b", names.slice(2));
+    },
+  };
+}
+
+describe("an election", () => {
+  it.each([1, 0])("fills the ring before the crown, if a message takes %i ms", (gapMs) => {
+    const { elect, film } = watch({ gapMs });
+    elect();
+    expect(film(2_000, ({ roleOf, votes }) => `${roleOf("b")} ${votes}`)).toEqual([
+      "candidate 1",
+      "candidate 2",
+      "candidate 3",
+      "candidate 4",
+      "leader 4",
+    ]);
+  });
+
+  it("has one kind of packet in flight at a time", () => {
+    const { elect, film } = watch();
+    elect();
+    expect(film(2_500, ({ flying, roleOf }) => flying && `${roleOf("b")}: ${flying}`)).toEqual([
+      "candidate: request-vote",
+      "candidate: vote-granted",
+      "leader: heartbeat",
+      "leader: heartbeat-reply",
+    ]);
+  });
+
+  it("gives a packet its arrow when it leaves", () => {
+    const { elect, film } = watch();
+    elect();
+    const kinds = film(1_900, ({ scene }) =>
+      [...new Set(scene.arrows.map(({ kind }) => kind))].toSorted().join(),
+    );
+    expect(kinds).toEqual(["request-vote", "request-vote,vote-granted", "heartbeat,vote-granted"]);
+  });
+
+  it("is told by the sentence as it is drawn, while the store has the winner at once", () => {
+    const { elect, film, drawn, page } = watch();
+    elect();
+    expect(leadersOf(page.store.getState().cluster)).toMatchObject([{ uuid: "b" }]);
+    expect(film(2_000, ({ roleOf }) => `${roleOf("b")}: ${drawn.sentence()}`)).toEqual([
+      "candidate: a went down. b is asking for votes, and needs 3.",
+      "leader: b was elected just now, after a went down.",
+    ]);
+  });
+
+  it("spreads the winner's ring with the crown", () => {
+    const { elect, film } = watch();
+    elect();
+    const sweeps = film(2_500, ({ scene, roleOf }) => (scene.sweeps.length > 0 ? roleOf("b") : ""));
+    expect(sweeps).toEqual(["leader"]);
+  });
+
+  it("can be drawn from the frames that the scene asks for", () => {
+    const { elect, look, pass, now } = watch();
+    elect();
+    const seen = new Set<string>();
+    for (const end = now() + 2_000; now() < end;) {
+      const { roleOf, votes, nextChangeAt } = look();
+      seen.add(`${roleOf("b")} ${votes}`);
+      pass(nextChangeAt - now());
+    }
+    expect([...seen].slice(-3)).toEqual(["candidate 3", "candidate 4", "leader 4"]);
+  });
+
+  it("lets the votes of 15 members land within 2 s", () => {
+    const { elect, film, look } = watch({ names: "abcdefghijklmno", gapMs: 0 });
+    elect();
+    const seen = film(2_000, ({ roleOf, votes }) => `${roleOf("b")} ${votes}`);
+    expect(seen.slice(0, 4)).toEqual([1, 2, 3, 4].map((votes) => `candidate ${votes}`));
+    expect(look().picture.held).toBeUndefined();
+  });
+
+  it("shows the candidate of a source that reports no messages", () => {
+    const { become, film } = watch();
+    become("a", "inactive");
+    become("b", "candidate");
+    become("b", "leader");
+    expect(film(500, ({ roleOf }) => roleOf("b"))).toEqual(["candidate"]);
+    expect(film(500, ({ roleOf }) => roleOf("b")).at(-1)).toBe("leader");
+  });
+
+  it("lets a request that is reported after the win fly with the others", () => {
+    const { become, call, film } = watch();
+    become("a", "inactive");
+    film(1_500, () => "");
+    become("b", "candidate");
+    call("b", "cd", "request-vote", "vote-granted");
+    become("b", "leader");
+    call("b", "e", "request-vote", "vote-refused");
+    expect(film(2_500, ({ flying, roleOf }) => flying && roleOf("b"))).toEqual(["candidate"]);
+  });
+
+  it("removes the arrows of a failed round when the next begins", () => {
+    const { become, call, film, look } = watch();
+    become("a", "inactive");
+    become("c", "candidate");
+    call("c", "bde", "request-vote", "vote-refused");
+    film(1_500, () => "");
+    become("b", "candidate");
+    call("b", "cde", "request-vote", "vote-granted");
+    film(400, () => "");
+
+    const { arrows, nodes } = look().scene;
+    expect(arrows.map(({ from }) => nodes.name[from])).toEqual(["b", "b", "b"]);
+  });
+});
+
+describe("the true moment is drawn", () => {
+  it("at a crash, after which nothing leaves the dead member", () => {
+    const { elect, become, film } = watch();
+    elect();
+    film(300, () => "");
+    become("b", "inactive");
+    expect(film(2_000, ({ roleOf }) => roleOf("b"))).toEqual(["inactive"]);
+    expect(film(2_000, ({ flying }) => flying)).toEqual([]);
+  });
+
+  it("but not if the election only brings the old leader's death to light", () => {
+    const { elect, become, film } = watch();
+    elect({ isDeathReported: false });
+    become("a", "inactive");
+    expect(film(2_000, ({ roleOf }) => roleOf("b"))).toEqual(["candidate", "leader"]);
+  });
+
+  it.each([
+    ["with reduced motion", {}, { reducedMotion: true }],
+    ["in a hidden tab", {}, { isHidden: true }],
+    ["with over 15 members", { names: "abcdefghijklmnop" }, {}],
+    ["with latencies", { more: { latencyMs: 1 } }, {}],
+  ])("%s", (_, source, surroundings) => {
+    const { elect, look, drawn } = watch(source);
+    elect();
+    expect(look(surroundings).roleOf("b")).toBe("leader");
+    expect(drawn.sentence()).toContain("b was elected");
+  });
+
+  it("in the first frame after an interruption", () => {
+    const { elect, look, drawn, film } = watch();
+    elect();
+    expect(look().roleOf("b")).toBe("candidate");
+    drawn.staged.interrupt();
+    expect(film(2_000, ({ roleOf }) => roleOf("b"))).toEqual(["leader"]);
+  });
+
+  it("in a flood", () => {
+    const { elect, say, look } = watch({ gapMs: 0.1 });
+    elect();
+    for (let count = 0; count < 1_100; count += 1) say("b", "c", "heartbeat");
+    expect(look().roleOf("b")).toBe("leader");
+  });
+});
+
+describe("the past", () => {
+  function play(speed: number) {
+    const { elect, page, now, pass, look } = watch();
+    elect();
+    const wonAt = now();
+    pass(10_000);
+    look();
+
+    let wall = 0;
+    const playhead = openPlayhead(page.store, { now: () => wall })!;
+    playhead.seek(instant(wonAt - 100));
+    playhead.setSpeed(speed);
+    playhead.play();
+
+    // A video follows the same playhead with a drawing of its own.
+    const drawing = new Drawing(page.store.getState().session!);
+    const roleAfter = (ms: number) => {
+      wall += ms;
+      playhead.publish(wall);
+      return drawing.read(page.store.getState()).state.cluster.nodes.get("b")?.role;
+    };
+    roleAfter(0);
+    return { playhead, roleAfter, wonAt };
+  }
+
+  it.each([0.5, 1, 4])("gets the order in its own time, at a speed of %d", (speed) => {
+    const { roleAfter } = play(speed);
+    expect([roleAfter(1_000 / speed), roleAfter(1_000 / speed)]).toEqual(["candidate", "leader"]);
+  });
+
+  it("is true while it is paused, and stays so when it goes on", () => {
+    const { playhead, roleAfter } = play(1);
+    expect(roleAfter(500)).toBe("candidate");
+    playhead.pause();
+    expect(roleAfter(0)).toBe("leader");
+    playhead.play();
+    expect(roleAfter(100)).toBe("leader");
+  });
+});
+
+describe("a write", () => {
+  it.each(["heartbeat", "append-entries"])(
+    "is drawn in order among calls named %s",
+    (heartbeat) => {
+      const { write, film, pass } = watch({ heartbeat });
+      pass(1_000);
+      write();
+      expect(film(2_000, ({ flying }) => flying)).toEqual([
+        "write-request",
+        "append-entries",
+        "append-entries-reply",
+      ]);
+    },
+  );
+
+  it("labels one step after the other, and a lone request for as long as any rare event", () => {
+    const { write, film, say, pass } = watch();
+    const labels = (ms: number) =>
+      film(ms, ({ scene }) => [...new Set(scene.plates.map(({ text }) => text))].join());
+
+    write();
+    expect(labels(3_000).filter((text) => !text.includes(","))).toEqual([
+      "write-request",
+      "append-entries",
+      "append-entries-reply",
+    ]);
+
+    pass(1_000);
+    say("c", "a", "write-request");
+    pass(2_500);
+    expect(labels(100)).toEqual(["write-request"]);
+  });
+
+  it("waits only if it comes 3 s after the one before", () => {
+    const { write, look, pass } = watch();
+    const waits = [0, 2_900, 2_900, 3_100].map((pauseMs) => {
+      pass(pauseMs);
+      write();
+      return look().picture.held !== undefined;
+    });
+    expect(waits).toEqual([true, false, false, true]);
+  });
+
+  it("leaves a busy cluster true", () => {
+    const { write, look, pass } = watch();
+    const held = Array.from({ length: 100 }, () => {
+      write();
+      pass(100);
+      return look().picture.held !== undefined;
+    });
+    expect(held.slice(20)).not.toContain(true);
+  });
+});
