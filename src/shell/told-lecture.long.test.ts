@@ -92,7 +92,7 @@ it("has a reason at each voter that refuses", () => {
   );
 });
 
-it("claims no write, restart or reason that an exporter without extensions doesn't prove", () => {
+it("claims no commit, restart or reason that an exporter without extensions doesn't prove", () => {
   const plain = plainExporter(["leader", "follower", "follower"]);
   plain.pass(5_000);
   plain.event("b", "a", "write-request");
@@ -111,6 +111,6 @@ it("claims no write, restart or reason that an exporter without extensions doesn
   expect(steps.some(({ messages }) => messages[0]?.vote === "refused")).toBe(true);
   expect(steps.flatMap(drawnRefusals)).toEqual([]);
   expect(plain.sentence()).toContain("a is back");
-  expect(plain.told.map(({ text }) => text).join()).not.toMatch(/a write|committed|restart/);
+  expect(plain.told.map(({ text }) => text).join()).not.toMatch(/stored|committed|restart/);
   expect(lostWriteCards(plain.page.live)).toEqual([]);
 });

@@ -5,7 +5,7 @@ import type { Cluster } from "../../core/stream/cluster/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
-import { type UncommittedWrite, findLastWrite } from "../slow-motion/index.ts";
+import { type UncommittedWrite, findLastRequest, findLastWrite } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { logInstant } from "../store/log-instant.ts";
 import { shortLabel } from "../ui/controls/index.ts";
@@ -26,7 +26,8 @@ export function describeWrite(
   const { session, cluster } = state;
   if (!session || line.alarm || line.problem || line.doubt) return undefined;
   if (originTraits(cluster.origin).isDemo) return undefined;
-  const found = findLastWrite(session, logInstant(state, now));
+  const found =
+    findLastWrite(session, logInstant(state, now)) ?? findLastRequest(session, cluster, now);
   if (found === undefined) return undefined;
 
   const { at: newsAt, ...news } = found;
