@@ -34,6 +34,7 @@ import {
 import * as read from "../shared/option-parsers.ts";
 import { addDemo } from "./demo-command.ts";
 import { EnvironmentCommand } from "./environment-command.ts";
+import { withStreamsOfLinks } from "./page-link.ts";
 import { expandWildcards } from "./wildcards.ts";
 import { addCheck, addDoctor, addHistory, addRecord, addStatus } from "./reading-commands.ts";
 import { addPfsd, addSim, fromGoFlags } from "./simulation-commands.ts";
@@ -53,7 +54,8 @@ export async function runCommandLine(
   });
   try {
     const commands = program.commands.map((command) => command.name());
-    await program.parseAsync(withDefaultCommand(words, commands), { from: "user" });
+    const whole = await withStreamsOfLinks(withDefaultCommand(words, commands), program);
+    await program.parseAsync(whole, { from: "user" });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     // Commander throws for help and version too, with code 0.

@@ -141,6 +141,12 @@ describe("on loopback", () => {
     await (await watch(stream)).received(1);
   });
 
+  it("a demo needs the token with --require-token, or its variable", async () => {
+    await expectPrivate((await start("demo", "--require-token", ...PORTS)).stream);
+    setVariable("RAFTGLASS_REQUIRE_TOKEN", "1");
+    await expectPrivate((await start("demo", ...PORTS)).stream);
+  });
+
   it("--no-token opens the user's data, and warns of that", async () => {
     const { page, err } = await start("LOG", "--no-token", ...PORTS);
     expect(await statusOf("/opened/1/private.log", page)).toBe(200);

@@ -91,6 +91,7 @@ it("tells the page a named exporter, and a path through this server", async () =
   expect(await factsAt((await serve({ exporter: "ws://other.test:7" })).link)).toEqual({
     exporter: "ws://other.test:7",
     isOwn: false,
+    pages: [],
     needsToken: true,
     through: [{ path: "through/1/other.test%3A7", isOnlyWay: false }],
   });

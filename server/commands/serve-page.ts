@@ -9,7 +9,13 @@ import { GOING_AWAY } from "../exporter/close-codes.ts";
 import { withoutSecrets } from "../exporter/exporter-token.ts";
 import type { LocalExporter } from "../exporter/local-exporter.ts";
 import { type AccessGuard } from "../http/access-guard.ts";
-import { hostInUrl, isLoopbackHost, reachableHost, hideSecrets } from "../http/address.ts";
+import {
+  hostInUrl,
+  isLoopbackHost,
+  outerHosts,
+  reachableHost,
+  hideSecrets,
+} from "../http/address.ts";
 import type { ListenOptions } from "../http/listen.ts";
 import { type PageServerOptions, openPageServer } from "../http/page-server.ts";
 import { StreamProxy } from "../relay/stream-proxy.ts";
@@ -89,6 +95,7 @@ export async function servePage(
     guard,
     folder,
     passed,
+    outerHosts: () => hostsForOthers(flags),
     factsFor: (name): ServerFacts => ({
       exporter: flags.publicExporter ?? chooseAddressForPage(name, shown, flags),
       isOwn: own !== undefined,
@@ -108,6 +115,12 @@ export async function servePage(
   await untilStopped(io.stop);
   await Promise.all([page.value.close(), closeStreams()]);
   return EXIT.done;
+}
+
+/** A name that the user has allowed comes first. A proxy's address for the page is unknown here. */
+function hostsForOthers({ host, allowHost, publicExporter }: PageFlags): readonly string[] {
+  if (publicExporter !== undefined || isLoopbackHost(host)) return [];
+  return [...allowHost.map(hostInUrl), ...outerHosts(host)];
 }
 
 /** Lets the page get a named exporter's stream through this server, unless a proxy is named. */

@@ -4,13 +4,23 @@ import { hideSecrets } from "../http/address.ts";
 
 export const EXPORTER_TOKEN_VARIABLE = "RAFTGLASS_EXPORTER_TOKEN";
 
+/** The exporters that a page's link has led to, but that don't take that page's token. */
+const strangers = new Set<string>();
+
+export function withholdTokenFrom(url: string): void {
+  strangers.add(new URL(url).host);
+}
+
 /**
  * Adds the variable's token to an address from the command line, unless that has its own. It goes
  * into the query, which every exporter with a token reads, since browsers have no other way.
  */
 export function withExporterToken(url: string): string {
   const token = process.env[EXPORTER_TOKEN_VARIABLE]?.trim() ?? "";
-  if (token === "" || new URL(url).searchParams.has(TOKEN_PARAMETER)) return url;
+  if (token === "") return url;
+
+  const { host, searchParams } = new URL(url);
+  if (searchParams.has(TOKEN_PARAMETER) || strangers.has(host)) return url;
   return `${url}${url.includes("?") ? "&" : "?"}${TOKEN_PARAMETER}=${encodeURIComponent(token)}`;
 }
 

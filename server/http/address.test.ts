@@ -6,6 +6,7 @@ import {
   hideSecrets,
   isLoopbackHost,
   isWildcard,
+  outerHosts,
   reachableHost,
 } from "./address.ts";
 
@@ -110,4 +111,20 @@ describe("hosts", () => {
       "[::2]",
     ]);
   });
+});
+
+it("names the hosts for other machines, with those of containers and VPNs last", () => {
+  const ipv4 = (address: string, internal = false) => [
+    { address, internal, family: "IPv4" as const, netmask: "", mac: "", cidr: null },
+  ];
+  const interfaces = {
+    lo: ipv4("127.0.0.1", true),
+    docker0: ipv4("172.17.0.1"),
+    eth0: ipv4("169.254.3.4"),
+    wlan0: ipv4("192.168.1.7"),
+  };
+
+  expect(outerHosts("0.0.0.0", interfaces)).toEqual(["192.168.1.7", "172.17.0.1"]);
+  expect(outerHosts("fd00::7", interfaces)).toEqual(["[fd00::7]"]);
+  expect(outerHosts("localhost", interfaces)).toEqual([]);
 });

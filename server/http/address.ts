@@ -1,6 +1,7 @@
 /** Reads the addresses on a command line, hides their secrets, and converts hosts for URLs. */
 import { existsSync } from "node:fs";
 import { isIPv4, isIPv6 } from "node:net";
+import { networkInterfaces } from "node:os";
 import {
   type Result,
   fail,
@@ -126,4 +127,22 @@ export function isWildcard(host: string): boolean {
 export function reachableHost(host: string): string {
   if (!isWildcard(host)) return hostInUrl(host);
   return isIPv4(host) ? HOST : "[::1]";
+}
+
+/** Matches the interfaces of containers, virtual machines and VPNs, which a hall's phones lack. */
+const VIRTUAL =
+  /^(?:docker|br-|bridge|virbr|veth|vmnet|vbox|u?tun|wg|tailscale)|VirtualBox|VMware/i;
+const OUTER_HOSTS_LIMIT = 4;
+
+/** The hosts at which other machines may reach a server that listens on `host`, likeliest first. */
+export function outerHosts(host: string, interfaces = networkInterfaces()): readonly string[] {
+  if (!isWildcard(host)) return isLoopbackHost(host) ? [] : [hostInUrl(host)];
+
+  return Object.entries(interfaces)
+    .toSorted(([a], [b]) => Number(VIRTUAL.test(a)) - Number(VIRTUAL.test(b)))
+    .flatMap(([, found = []]) => found)
+    .filter(({ internal, family }) => !internal && family === "IPv4")
+    .map(({ address }) => address)
+    .filter((address) => !address.startsWith("169.254."))
+    .slice(0, OUTER_HOSTS_LIMIT);
 }

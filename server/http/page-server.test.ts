@@ -87,7 +87,11 @@ describe("the page server", () => {
     const { port } = await open();
     const { headers, body } = await ask(port, "/?facts", { headers: { host: "localhost:1" } });
     expect(headers["cache-control"]).toBe("no-store");
-    expect(JSON.parse(body)).toEqual({ exporter: "ws://localhost:10100", needsToken: false });
+    expect(JSON.parse(body)).toEqual({
+      exporter: "ws://localhost:10100",
+      needsToken: false,
+      pages: [],
+    });
   });
 
   it.each([

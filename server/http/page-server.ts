@@ -19,7 +19,7 @@ import {
   fail,
   ok,
 } from "../../src/core/base/index.ts";
-import { type AccessGuard, NEEDS_TOKEN, checkHostAndOrigin } from "./access-guard.ts";
+import { type AccessGuard, NEEDS_TOKEN, checkAccess, checkHostAndOrigin } from "./access-guard.ts";
 import { READING_WORKER, contentSecurityPolicy } from "./content-security-policy.ts";
 import {
   DEMO_PATH,
@@ -36,7 +36,7 @@ import {
   createLimitedServer,
 } from "./limits.ts";
 import { type ListenOptions, listen } from "./listen.ts";
-import { type PlainResponse, sendPlainResponse } from "./plain-response.ts";
+import { type PlainResponse, refuseHandshake, sendPlainResponse } from "./plain-response.ts";
 
 interface PageServer {
   readonly port: number;
@@ -60,6 +60,8 @@ export interface PageServerOptions {
   readonly folder: string;
   /** What to show, for a page that was reached under that host name. */
   readonly factsFor: (host: string) => ServerFacts;
+  /** The hosts at which other machines reach this server now. */
+  readonly outerHosts?: () => readonly string[];
   /** Origins that may embed the page in a frame; none by default. */
   readonly embedFrom?: readonly string[];
   /** Further files to serve: a map from URL path to file path. */
@@ -149,7 +151,13 @@ export async function openPageServer(
     serveFile(request, response, onMissing);
   };
 
-  const server = createLimitedServer(limits, respond, passed?.upgrade);
+  // A command that was given an outdated link gets here, and should learn that its token is wrong.
+  const refuseStream: UpgradeHandler = (request, socket) => {
+    const access = checkAccess(request, guard);
+    refuseHandshake(socket, access.ok ? NOT_FOUND : access.error);
+  };
+
+  const server = createLimitedServer(limits, respond, passed?.upgrade ?? refuseStream);
   const opened = await listen(server, options.listenOn);
   if (!opened.ok) return fail(opened.error);
 
@@ -168,12 +176,13 @@ type PrivateHandler = (request: IncomingMessage, response: ServerResponse, host:
 
 /** Answers all that needs the token. */
 function createPrivateHandler(options: PageServerOptions): PrivateHandler {
-  const { guard, audience, passed, demo, files } = options;
+  const { guard, audience, passed, demo, files, outerHosts } = options;
   const answerDemo = demo && createDemoHandler(demo);
 
   const factsFor = (request: IncomingMessage, host: string): ServerFacts => ({
     ...options.factsFor(host),
     needsToken: guard.token !== undefined,
+    pages: (outerHosts?.() ?? []).map((name) => `http://${name}:${request.socket.localPort}/`),
     through: passed?.streams,
     demo: demo && isFromThisMachine(request, host) ? DEMO_PATH : undefined,
     shown: audience && SHOWN_PATH,

@@ -1,5 +1,4 @@
 /** The options of every command that listens: its address, and who may connect. */
-import { networkInterfaces } from "node:os";
 import { type Command, Option } from "commander";
 import { type Result, TOKEN_PARAMETER, ok } from "../../src/core/base/index.ts";
 import {
@@ -9,7 +8,14 @@ import {
   parseToken,
   randomToken,
 } from "../http/access-guard.ts";
-import { EXPORT_PORT, HOST, PAGE_PORT, isLoopbackHost, isWildcard } from "../http/address.ts";
+import {
+  EXPORT_PORT,
+  HOST,
+  PAGE_PORT,
+  isLoopbackHost,
+  isWildcard,
+  outerHosts,
+} from "../http/address.ts";
 import type { Io } from "./io.ts";
 import * as read from "./option-parsers.ts";
 
@@ -20,6 +26,8 @@ export interface ListenFlags {
   readonly allowOrigin: readonly string[];
   /** False with `--no-token`. */
   readonly token: boolean;
+  /** Even a demo on loopback needs a token. */
+  readonly requireToken?: boolean;
   /** Print the addresses as JSON. */
   readonly json?: boolean;
 }
@@ -80,6 +88,7 @@ export function addListenOptions(command: Command): void {
       repeatable("--allow-origin <origin>", "another site whose pages may watch", read.origins),
     )
     .option("--no-token", "admit everyone who reaches --host, without the printed link")
+    .option("--require-token", "ask for the printed link's token even in a demo on loopback")
     .option("--json", "print the addresses as one JSON object");
 }
 
@@ -90,7 +99,7 @@ export type DataOwner = "user" | "invented";
  * Creates the access guard for these options. Fails if `chosen`, the user's own token, is invalid.
  */
 export function guardFromFlags(
-  { host, allowHost, allowOrigin, token }: ListenFlags,
+  { host, allowHost, allowOrigin, token, requireToken = false }: ListenFlags,
   data: DataOwner,
   chosen: string = process.env[TOKEN_VARIABLE] ?? "",
 ): Result<AccessGuard, string> {
@@ -101,12 +110,9 @@ export function guardFromFlags(
     return ok(createAccessGuard({ ...allowed, token: given.value, tokenIsKnown: true }));
   }
 
-  const isOpen = !token || (data === "invented" && isLoopbackHost(host));
+  const isOpen = !requireToken && (!token || (data === "invented" && isLoopbackHost(host)));
   return ok(createAccessGuard(isOpen ? allowed : { ...allowed, token: randomToken() }));
 }
-
-/** At most this many of the machine's addresses are printed. */
-const ADDRESSES = 4;
 
 /** Prints who can watch `address`, unless opening the printed link is all that there is to know. */
 export function reportAccess(
@@ -130,9 +136,7 @@ export function reportAccess(
 
   if (!isWildcard(host)) return;
 
-  const all = Object.values(networkInterfaces()).flatMap((found) => found ?? []);
-  const others = all.filter(({ internal, family }) => !internal && family === "IPv4");
-  for (const { address: name } of others.slice(0, ADDRESSES)) {
+  for (const name of outerHosts(host)) {
     const url = new URL(address);
     url.hostname = name;
     io.err(`From another machine: ${guard.linkTo(url.href)}`);

@@ -16,6 +16,8 @@ export interface ServerFacts {
   /** Those exporters are the server itself and its peers, so they take its token. */
   readonly isOwn?: boolean;
   readonly needsToken?: boolean;
+  /** The page's addresses for other machines, likeliest first. */
+  readonly pages?: readonly string[];
   /** A daemon saw no proxy, so the page may also connect to members that join later. */
   readonly isDirect?: boolean;
   /** For each of those exporters, how the server can pass its stream on. */
