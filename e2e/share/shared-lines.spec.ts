@@ -1,9 +1,7 @@
 /** What is shared has no line and no text of a message, unless the viewer asks for them. */
-import { inflateRawSync } from "node:zlib";
-import type { Page } from "@playwright/test";
 import { expectAccessible } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { closeShare, saved, share } from "../support/saving.ts";
+import { closeShare, copied, outputsOf, share, svgOf } from "../support/saving.ts";
 import { shareText } from "../../src/app/share/export.text.ts";
 import { PRINTED_SECRETS } from "../../tests/support/core/printed-secrets.ts";
 import { SEED } from "../../tests/support/core/seed.ts";
@@ -37,37 +35,6 @@ const SOURCES = [
   ["a journal", LOG, "is on fire"],
   ["an older recording", "tests/fixtures/recordings/raw-evidence.ndjson", "raft.db: no space left"],
 ] as const;
-
-/** A replay file holds the page's own scripts, which have samples of log lines. */
-const PROGRAM = /<script [^>]*data-file="assets\/[^<]*<\/script>/g;
-
-async function copied(page: Page, name: string): Promise<string> {
-  const read = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
-  await page.evaluate(() => navigator.clipboard.writeText(""));
-  await (await share(page)).getByRole("button", { name }).click();
-  await expect.poll(read).not.toBe("");
-  return read();
-}
-
-async function svgOf(page: Page, format: string): Promise<string> {
-  return String((await saved(page, "image", format)).bytes);
-}
-
-/** Decompressed. The CSV comes first. */
-async function outputsOf(page: Page): Promise<readonly string[]> {
-  const { csv, json, recording } = shareText.data;
-  const outputs: Buffer[] = [];
-  for (const format of [csv, json, recording]) {
-    outputs.push((await saved(page, "data", format)).bytes);
-  }
-
-  const replay = String((await saved(page, "replay")).bytes);
-  outputs.push(Buffer.from(replay.replaceAll(PROGRAM, "")));
-  const [compressed = ""] = /[\w-]+$/.exec(await copied(page, shareText.link.copy)) ?? [];
-  outputs.push(inflateRawSync(Buffer.from(compressed, "base64url")));
-
-  return [...outputs.map(String), await copied(page, shareText.report.title)];
-}
 
 for (const [name, file, words] of SOURCES) {
   test(`the lines of ${name} are shown, left out, or shared without secrets`, async ({

@@ -283,6 +283,27 @@ test("a tab asks for the link of whatever has taken its server's place", async (
   guarded.stop();
 });
 
+test("a static page keeps a relay's token across a reload, and says when it is outdated", async ({
+  page,
+  plain,
+  exporter,
+}) => {
+  const words = ["relay", exporter.address];
+  const relay = await start(...words);
+  await plain.visit(`?exporter=${encodeURIComponent(relay.stream)}`);
+  await page.getByRole("button", { name: "Connect", exact: true }).click();
+  await expect(plain.badge).toHaveText("live");
+
+  await page.reload();
+  await expect(plain.badge).toHaveText("live");
+  expect(page.url() + (await page.evaluate(() => JSON.stringify(localStorage)))).not.toContain(
+    relay.token,
+  );
+
+  await restart(relay, ...words);
+  await expect(page.getByText(/its token may have changed/).first()).toBeVisible();
+});
+
 test("a frame takes the token from its src, and not from the viewer's other tabs", async ({
   page,
   raftglass,
@@ -310,6 +331,17 @@ test("a frame takes the token from its src, and not from the viewer's other tabs
   await embedding.open(otherSite, `${command.page}&embed`);
   await frame.getByRole("button", { name: "Connect" }).click();
   await expect(source(frame).getByRole("strong")).toHaveText("live");
+
+  // It keeps that token across its own reload, but the next frame doesn't get it.
+  const [, inner] = page.frames();
+  await Promise.all([
+    page.waitForEvent("framenavigated"),
+    inner?.evaluate(() => location.reload()),
+  ]);
+  await frame.getByRole("button", { name: "Connect" }).click();
+  await expect(source(frame).getByRole("strong")).toHaveText("live");
+  await embedding.open(otherSite, `${command.bareAddress}?embed`);
+  await expect(frame.getByRole("dialog", { name: accessText.first.title })).toBeVisible();
   await site.close();
 });
 

@@ -1,5 +1,6 @@
 /** Saves files from the page, and reads them. */
 import { readFile } from "node:fs/promises";
+import { inflateRawSync } from "node:zlib";
 import type { BrowserContext, Download, Locator, Page } from "@playwright/test";
 import { expect } from "./fixtures.ts";
 import { Raftglass } from "./raftglass.ts";
@@ -40,6 +41,37 @@ export async function saved(
   }
   const download = await coming;
   return { download, bytes: await readFile(await download.path()) };
+}
+
+/** A replay file holds the page's own scripts, which have samples of log lines. */
+const PROGRAM = /<script [^>]*data-file="assets\/[^<]*<\/script>/g;
+
+export async function copied(page: Page, name: string): Promise<string> {
+  const read = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+  await page.evaluate(() => navigator.clipboard.writeText(""));
+  await (await share(page)).getByRole("button", { name }).click();
+  await expect.poll(read).not.toBe("");
+  return read();
+}
+
+export async function svgOf(page: Page, format: string): Promise<string> {
+  return String((await saved(page, "image", format)).bytes);
+}
+
+/** Decompressed. The CSV comes first. */
+export async function outputsOf(page: Page): Promise<readonly string[]> {
+  const { csv, json, recording } = shareText.data;
+  const outputs: Buffer[] = [];
+  for (const format of [csv, json, recording]) {
+    outputs.push((await saved(page, "data", format)).bytes);
+  }
+
+  const replay = String((await saved(page, "replay")).bytes);
+  outputs.push(Buffer.from(replay.replaceAll(PROGRAM, "")));
+  const [compressed = ""] = /[\w-]+$/.exec(await copied(page, shareText.link.copy)) ?? [];
+  outputs.push(inflateRawSync(Buffer.from(compressed, "base64url")));
+
+  return [...outputs.map(String), await copied(page, shareText.report.title)];
 }
 
 /** Opens a page that was saved as a file, from the disk and without a network. */

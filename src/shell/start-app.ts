@@ -4,6 +4,7 @@ import { captureOf, hasCapture } from "../app/capture/capture.ts";
 import {
   createBrowserEnvironment,
   isServedFile,
+  keepExporterTokens,
   meetServer,
   serverAccess,
   serverFacts,
@@ -15,6 +16,7 @@ import {
   createPreferences,
   asksForRecording,
   dropPunctuation,
+  exporterTokenStorage,
   readAddress,
   readMetaTag,
   readStored,
@@ -52,6 +54,8 @@ export async function startApp(): Promise<RunningApp> {
 
   const savedPlace = readMetaTag("raftglass-classroom");
   if (savedPlace === undefined) await meetServer(takeLinkToken(), tokenStorage());
+  // The frames of one tab share their storage, so they would take each other's tokens.
+  if (window.top === window) keepExporterTokens(exporterTokenStorage);
 
   const { exporter: servedExporter, isDirect = false } = serverFacts();
   completeAddress(savedPlace);

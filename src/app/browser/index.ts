@@ -24,7 +24,7 @@ export {
 export { type Preferences, announcesAlarms, createPreferences } from "./preferences.ts";
 export { type Storages, followStored, readStored, readStoredJson, writeStored } from "./storage.ts";
 export { createStoredValue } from "./stored-value.ts";
-export { takeLinkToken, tokenStorage } from "./stored-token.ts";
+export { exporterTokenStorage, takeLinkToken, tokenStorage } from "./stored-token.ts";
 export { withoutAliases } from "./exporter-aliases.ts";
 export { readMetaTag } from "../sources/meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";

@@ -15,7 +15,9 @@ type NoteName =
   /** The caption in view, whether its answer is checked, and the chosen answers. */
   | "caption"
   /** The run as it was before captions were removed from it. */
-  | "lostCaptions";
+  | "lostCaptions"
+  /** The token in a frame's `src`. */
+  | "token";
 
 const GESTURES = ["click", "keydown", "change", "submit", "drop", "paste"];
 
@@ -97,7 +99,9 @@ export function trackScreenHistory<Screen extends object>(
     if (!hasActed) return history.replaceState(withNotes(entry.screen), "");
 
     hasActed = false;
-    if (!mayAddEntries) return history.replaceState(entry.screen, "");
+    if (!mayAddEntries) {
+      return history.replaceState({ ...entry.screen, notes: { token: readNote("token") } }, "");
+    }
 
     // The new screen has already overwritten the old entry's URL and title. Restore them, and then
     // add the new entry.

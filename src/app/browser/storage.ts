@@ -44,9 +44,9 @@ const STORAGE = {
   "lessons.left": "sessionStorage",
   /** The steps and runs that are chosen for a lecture. */
   lecture: "sessionStorage",
-  /** The tokens of the servers that have served this page; a frame's last only as long as the tab. */
+  /** The tokens of the servers that have served this page, and of the exporters typed in this tab. */
   tokens: "localStorage",
-  "tokens.frame": "sessionStorage",
+  "tokens.exporters": "sessionStorage",
   /**
    * The URL that the viewer last agreed to open in this tab, and the same for the second recording
    * of a side-by-side comparison.

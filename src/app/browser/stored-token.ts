@@ -5,7 +5,8 @@
 import { isObject } from "../../core/base/index.ts";
 import type { TokenStorage } from "../sources/index.ts";
 import { readAddress, updateAddress } from "./page-address.ts";
-import { readStoredJson, writeStored } from "./storage.ts";
+import { readNote, writeNote } from "./screen-history.ts";
+import { type StorageKey, readStoredJson, writeStored } from "./storage.ts";
 
 /** Takes the token out of the address, so that no projector or copied link shows it. */
 export function takeLinkToken(): string | undefined {
@@ -15,21 +16,37 @@ export function takeLinkToken(): string | undefined {
 }
 
 export function tokenStorage(): TokenStorage {
-  // A frame has only the token in its `src`, or the page around it would get data without one.
-  const key = window.top === window ? "tokens" : "tokens.frame";
   // A proxy may put several servers into the folders of one origin.
   const folder = window.location.pathname.replace(/index\.html$/, "");
+  return window.top === window ? storageIn("tokens", folder) : FRAME_STORAGE;
+}
 
+/** The token of the exporter at that address, which lasts as long as the tab. */
+export function exporterTokenStorage(place: string): TokenStorage {
+  return storageIn("tokens.exporters", place);
+}
+
+/**
+ * A frame has only the token in its `src`, or the page around it would get data without one. The
+ * frames of a tab share their storage, but not their entries in its history.
+ */
+const FRAME_STORAGE: TokenStorage = {
+  read: () => asToken(readNote("token")),
+  write: (token) => writeNote("token", token),
+};
+
+function storageIn(key: StorageKey, place: string): TokenStorage {
   const readAll = (): Readonly<Record<string, unknown>> => {
     const stored = readStoredJson(key);
     return isObject(stored) ? stored : {};
   };
 
   return {
-    read() {
-      const token = readAll()[folder];
-      return typeof token === "string" ? token : undefined;
-    },
-    write: (token) => writeStored(key, JSON.stringify({ ...readAll(), [folder]: token })),
+    read: () => asToken(readAll()[place]),
+    write: (token) => writeStored(key, JSON.stringify({ ...readAll(), [place]: token })),
   };
+}
+
+function asToken(stored: unknown): string | undefined {
+  return typeof stored === "string" ? stored : undefined;
 }

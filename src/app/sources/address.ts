@@ -1,6 +1,7 @@
 /** Turns what a viewer typed, or a link holds, into the WebSocket URL of an exporter. */
 import {
   type Result,
+  TOKEN_PARAMETER,
   fail,
   ok,
   displayText,
@@ -151,6 +152,17 @@ function removeToken(url: string): string {
   });
   for (const [name] of secrets) address.searchParams.delete(name);
   return secrets.length === 0 ? url : address.href;
+}
+
+/** Adds a token to a URL, unless that has one. The rest of its query stays as it was written. */
+export function withToken(url: string, token: string | undefined): string {
+  if (token === undefined || new URL(url).searchParams.has(TOKEN_PARAMETER)) return url;
+  return `${url}${url.includes("?") ? "&" : "?"}${TOKEN_PARAMETER}=${encodeURIComponent(token)}`;
+}
+
+/** A URL's scheme, host, port and path. The page adds queries of its own. */
+export function placeOf(url: string): string {
+  return url.replace(/\?.*/, "");
 }
 
 export function isLoopbackUrl(url: string): boolean {

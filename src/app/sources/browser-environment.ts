@@ -16,6 +16,7 @@ import {
   type TimeSpan,
   binaryFrameError,
 } from "./environment.ts";
+import { noteAdmitted, withKeptToken } from "./exporter-tokens.ts";
 import {
   addPeers,
   fetchFromServer,
@@ -176,7 +177,7 @@ function afterTurn(call: () => void): void {
 
 /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
 function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[] = []): Close {
-  const socket = new WebSocket(withServerToken(url), protocols);
+  const socket = new WebSocket(withKeptToken(withServerToken(url)), protocols);
   socket.binaryType = "arraybuffer";
   const listening = new AbortController();
   const { signal } = listening;
@@ -208,6 +209,7 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
 
   const onOpen = (): void => {
     isOpen = true;
+    noteAdmitted(url);
     handlers.onOpen();
   };
 

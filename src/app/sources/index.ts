@@ -5,6 +5,7 @@ export {
   parseExporters,
   validExporters,
   exportersIn,
+  withToken,
   withoutToken,
   isUrl,
 } from "./address.ts";
@@ -23,6 +24,7 @@ export {
   recheckToken,
   serverAccess,
   serverFacts,
+  takesServerToken,
 } from "./own-server.ts";
 export { hasPast, sourceWithPast } from "./source-with-past.ts";
 export type {
@@ -39,3 +41,4 @@ export type {
   Tap,
 } from "./source.ts";
 export { isFailedAttempt } from "./source.ts";
+export { keepExporterTokens, withKeptToken } from "./exporter-tokens.ts";

@@ -3,13 +3,8 @@
  * is added only here, as a request leaves, so no address that the page shows or stores holds it.
  */
 import { createStore } from "zustand/vanilla";
-import {
-  FACTS_QUERY,
-  OPENED_PATH,
-  type ServerFacts,
-  TOKEN_PARAMETER,
-} from "../../core/base/index.ts";
-import { exportersIn, isUrl } from "./address.ts";
+import { FACTS_QUERY, OPENED_PATH, type ServerFacts } from "../../core/base/index.ts";
+import { exportersIn, isUrl, placeOf, withToken } from "./address.ts";
 import { daemonExporters } from "./daemon-exporters.ts";
 import { readMetaTag } from "./meta-tag.ts";
 
@@ -144,9 +139,7 @@ export function addPeers(urls: readonly string[]): void {
 
 /** Adds the token to a WebSocket's URL, if that is the server's stream or one of its peers. */
 export function withServerToken(url: string): string {
-  const token = currentToken();
-  if (token === undefined || !takesServerToken(url)) return url;
-  return `${url}${url.includes("?") ? "&" : "?"}${TOKEN_PARAMETER}=${token}`;
+  return takesServerToken(url) ? withToken(url, currentToken()) : url;
 }
 
 export function takesServerToken(url: string): boolean {
@@ -173,8 +166,6 @@ function ownStreams(): readonly string[] {
   return through.map(({ path }) => new URL(path, window.location.href).href.replace(/^http/, "ws"));
 }
 
-/** Compares scheme, host, port and path. The page adds queries of its own. */
 function isAmong(url: string, streams: readonly string[]): boolean {
-  const [place] = url.split("?", 1);
-  return streams.some((stream) => stream.split("?", 1)[0] === place);
+  return streams.map(placeOf).includes(placeOf(url));
 }

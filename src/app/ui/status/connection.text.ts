@@ -114,7 +114,7 @@ const OFFLINE_TEXTS: Record<OfflineReason, OfflineTextOf> = {
     badge: "not an exporter",
     sentence: `Something answers at ${host}, but opens no WebSocket for this page.`,
     advice: hasAnswered
-      ? "A proxy may answer for an exporter that was stopped, or its token may have changed."
+      ? "A proxy may answer for an exporter that was stopped. Or its token may have changed, as a relay's does at each start: enter its new address."
       : "The address may lack a token or have the wrong port or path. The exporter may be down behind a proxy, or refuse " +
         `this page's Origin. “raftglass doctor ${shellAddress(url)}” tells which; for a hosted page, add its --origin.`,
   }),
