@@ -1,6 +1,6 @@
 /** Measures how one directed edge has been used, which decides how its arrow looks. */
 import { type EventLog, isLostAt } from "../../stream/event-log/index.ts";
-import { findPatienceMs } from "./patience.ts";
+import { SHORTEST_MS, findPatienceMs, isDense } from "./patience.ts";
 
 /** Traffic is measured over this time, and an edge that is unused for as long turns grey. */
 export const RECENT_MS = 10_000;
@@ -118,12 +118,17 @@ export class EdgeLog {
     let lastAt = -Infinity;
     let count = 0;
     let losses = 0;
+    let laterAt = -Infinity;
+    let longestPauseMs = 0;
     for (; count < Math.min(KEPT, records.length); count++) {
       const seq = records[records.length - 1 - count] ?? 0;
       const at = this.#timeOf(columns.at, seq);
       if (seq < first || lastAt - at >= RECENT_MS) break;
 
       if (count === 0) lastAt = at;
+      longestPauseMs = Math.max(longestPauseMs, laterAt - at);
+      laterAt = at;
+
       if (losses === count && (isLostAt(columns, seq & mask) || failed.includes(seq))) {
         losses += 1;
         if (losses < LOSSES) failed.push(eventLog.sentAs(seq));
@@ -145,9 +150,13 @@ export class EdgeLog {
     for (const each of kinds) counts[each] = 0;
     const width = THINNEST + Math.log2(1 + (count * 1_000) / RECENT_MS);
 
+    // A busy edge is measured in every frame, so spare it the list.
+    const isBusy = count > PAUSES && isDense(longestPauseMs);
+    const patienceMs = isBusy ? SHORTEST_MS : findPatienceMs(this.#listPauses(eventLog));
+
     return {
       lastAt,
-      patienceMs: Math.min(RECENT_MS, findPatienceMs(this.#listPauses(eventLog))),
+      patienceMs: Math.min(RECENT_MS, patienceMs),
       kind,
       latest: records.findLast((seq) => columns.kind[seq & mask] === kind) ?? -1,
       // Round to half pixels, so that steady heartbeats don't change the width.

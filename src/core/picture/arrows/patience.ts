@@ -3,9 +3,14 @@
 /** A regular arrow fades after this many of its pauses. */
 const MISSED = 2.5;
 /** No arrow fades sooner, so that a hiccup doesn't make it flicker. */
-const SHORTEST_MS = 1_500;
+export const SHORTEST_MS = 1_500;
 /** Traffic is regular if `nearly` its longest pause has come `times` times, and fills most of the time. */
 const REGULAR = { times: 3, nearly: 0.8 };
+
+/** Whether traffic pauses so briefly that it needn't be regular for its end to show. */
+export function isDense(longestPauseMs: number): boolean {
+  return MISSED * longestPauseMs <= SHORTEST_MS;
+}
 
 /**
  * Returns how long a silence must last to be unusual after these pauses between messages. With a
@@ -17,7 +22,7 @@ export function findPatienceMs(pausesMs: readonly number[]): number {
 
   let longestMs = 0;
   for (const ms of pausesMs) longestMs = Math.max(longestMs, ms);
-  if (MISSED * longestMs <= SHORTEST_MS) return SHORTEST_MS;
+  if (isDense(longestMs)) return SHORTEST_MS;
 
   const usual = pausesMs.filter((ms) => ms >= longestMs * REGULAR.nearly);
   const isRegular = usual.length >= REGULAR.times && 2 * sum(usual) > sum(pausesMs);
