@@ -321,6 +321,15 @@ describe("a write", () => {
     expect(labels(100)).toEqual(["write-request"]);
   });
 
+  it("is told by its request at once, and by its answers when they have landed", () => {
+    const { write, film, drawn } = watch();
+    write();
+    expect(film(2_000, () => drawn.sentence())).toEqual([
+      "b passed a write to a, the leader.",
+      "b passed a write to a, the leader. It sent entries to four followers, and they answered.",
+    ]);
+  });
+
   it("waits only if it comes 3 s after the one before", () => {
     const { write, look, pass } = watch();
     const waits = [0, 2_900, 2_900, 3_100].map((pauseMs) => {

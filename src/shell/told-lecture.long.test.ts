@@ -4,7 +4,8 @@ import { replaysIn, shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { plainExporter, readRecording } from "../../tests/support/app/told-sentences.ts";
 import { lostWriteCards } from "../app/incidents/cards/lost-write-cards.ts";
 import { singlesOf } from "../app/slow-motion/folding.ts";
-import { logInstant } from "../app/store/log-instant.ts";
+import { openPlayhead } from "../app/playback/past-playhead.ts";
+import { Drawing } from "../app/store/drawing.ts";
 import { replicatedLogOf } from "../app/store/replicated-log.ts";
 import { instant } from "../core/base/index.ts";
 import { drawnRefusals } from "../core/history/tell/election-replay/index.ts";
@@ -24,11 +25,27 @@ it("tells a write, and offers its entry", () => {
   });
 });
 
-it("shows a write's entry only once its request has landed", () => {
+it("draws a write's entry once its request has landed, and its commit after the answers", () => {
   const sentAt = history.write({ index: 10, term: 3 })?.request?.at ?? NaN;
-  const committedAfter = (ms: number): number | undefined =>
-    history.logsAt(logInstant(page.store.getState(), instant(sentAt + ms))).committed.at(-1)?.last;
-  expect([committedAfter(300), committedAfter(700)]).toEqual([9, 10]);
+  const { store } = readRecording("../lectures/pfsd-writes-and-restarts").page;
+  let wall = 0;
+  const playhead = openPlayhead(store, { now: () => wall })!;
+  playhead.seek(instant(sentAt - 1));
+  playhead.play();
+
+  const drawing = new Drawing(store.getState().session!);
+  const stages = Array.from({ length: 100 }, () => {
+    playhead.publish(wall);
+    wall += 20;
+    const { session } = drawing.read(store.getState()).state;
+    const { members, committed } = history.logsAt(session!.playheadTime());
+    const copies = [...members.values()].filter(({ lastIndex }) => lastIndex === 10).length;
+    return committed.at(-1)?.last === 10 ? "committed" : `${copies} of 5`;
+  });
+
+  expect(new Set(stages.slice(0, 20))).toEqual(new Set(["0 of 5"]));
+  expect(new Set(stages.slice(25, 60))).toEqual(new Set(["1 of 5"]));
+  expect(stages.at(-1)).toBe("committed");
 });
 
 it("gives the lost write a card, and another letter than its rival", () => {

@@ -1,4 +1,5 @@
 /** What the summary tells of ordinary writes, and of those that leaders take during a split. */
+import type { Instant } from "../../core/base/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
 import { requestsOf } from "../../core/stream/clients/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
@@ -6,8 +7,7 @@ import { originTraits } from "../../core/stream/protocol/index.ts";
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { type UncommittedWrite, findLastRequest, findLastWrite } from "../slow-motion/index.ts";
-import type { AppState } from "../store/index.ts";
-import { logInstant } from "../store/log-instant.ts";
+import type { AppState, Session } from "../store/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import type { LogSentence } from "./log-summary.ts";
 import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";
@@ -26,8 +26,7 @@ export function describeWrite(
   const { session, cluster } = state;
   if (!session || line.alarm || line.problem || line.doubt) return undefined;
   if (originTraits(cluster.origin).isDemo) return undefined;
-  const found =
-    findLastWrite(session, logInstant(state, now)) ?? findLastRequest(session, cluster, now);
+  const found = findLastWrite(session, now) ?? findRequest(session, state, now);
   if (found === undefined) return undefined;
 
   const { at: newsAt, ...news } = found;
@@ -45,6 +44,15 @@ export function describeWrite(
   );
 
   return isOvertaken || hasRequest ? undefined : { news, newsAt, isOvertaken };
+}
+
+/** Calls and answers are counted only once all their packets have landed, or the words would flicker. */
+function findRequest(session: Session, { cluster, drawn }: AppState, now: Instant) {
+  const found = findLastRequest(session, cluster, now);
+  if (found === undefined || drawn === undefined) return found;
+
+  const { request: _, ...news } = found;
+  return { ...news, rest: "" };
 }
 
 /**
