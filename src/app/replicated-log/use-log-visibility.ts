@@ -42,11 +42,14 @@ export function useLogVisibility(view: "graph" | "diagram" | "both") {
 }
 
 /**
- * Whether a small window shows the log instead of the graph. A write's replay begins with the log,
- * and an election's with the graph. A choice made during a replay ends with it.
+ * Whether a small window shows the log instead of the graph. A write or a catch-up begins with the
+ * log, and any other replay with the graph. A choice made during a replay ends with it.
  */
 function useLogChoice(): readonly [boolean, (isChosen: boolean) => void] {
-  const replayType = useAppStore((state) => state.slowMotion?.replay.type);
+  const replayType = useAppStore(({ slowMotion }) => {
+    const { type, steps } = slowMotion?.replay ?? {};
+    return steps?.[0]?.write?.return?.phase === "lacks" ? "write" : type;
+  });
   const [isChosen, setChosen] = useState(false);
   const [inReplay, setInReplay] = useState({ replayType, isChosen: replayType === "write" });
   if (inReplay.replayType !== replayType) {

@@ -1,5 +1,8 @@
-/** Replays the writes of the open source. The page loads this on first use. */
+/** Replays the writes and the returns of the open source. The page loads this on first use. */
+import type { Instant } from "../../core/base/index.ts";
+import { PastObserver } from "../../core/history/playhead/index.ts";
 import type { WriteReplay } from "../../core/history/tell/election-replay/index.ts";
+import { type ReturnReplay, replayReturn } from "../../core/history/tell/return-replay/index.ts";
 import { type WonElection, replayWrite } from "../../core/history/tell/write-replay/index.ts";
 import { requestsOf, serialMarksOf } from "../../core/stream/clients/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
@@ -22,6 +25,23 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
     nameOf,
     splitAt: (then, at) => toldSplitAt(session, then, at),
     isSkipped: serialMarksOf(requestsOf(cluster), entry).isSkipped === true,
+  });
+}
+
+/** The replay of the return that was completed at this instant. */
+export function returnReplayOf(session: Session, at: Instant): ReturnReplay | undefined {
+  const { journal, fullEventLog: eventLog } = session;
+  const history = replicatedLogOf(session);
+  const past = new PastObserver(journal);
+  const found = history.returnsUntil(at).at(-1);
+  if (found?.at !== at || at < past.from) return undefined;
+
+  const nameOf = memberNames(session, journal.observer.cluster);
+  return replayReturn(found, {
+    history,
+    eventLog,
+    nameOf,
+    clusterAt: (then) => past.at(then).cluster,
   });
 }
 

@@ -71,3 +71,8 @@ export function describeNoOp(
   const what = leader === undefined ? `the no-op of term ${entry.term}` : `${leader}’s no-op`;
   return { lead: `Entry ${entry.index} is ${what}.`, rest: WHY_NO_OP };
 }
+
+/** "entry 4" or "entries 4–6". */
+export function entriesText(first: number, last: number): string {
+  return first < last ? `entries ${first}–${last}` : `entry ${first}`;
+}

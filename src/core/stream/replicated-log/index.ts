@@ -1,6 +1,11 @@
 export { type EntryId, type MemberLog, type ReplicatedLogs, cellAt } from "./logs.ts";
 export { type TermRun, joined, overlay, termInRuns, within } from "./term-runs.ts";
 export type {
+  AnsweredCall,
+  CatchUp,
+  Check,
+  MemberReturn,
+  OldLeader,
   LogBar,
   LogBars,
   LogCall,
@@ -20,6 +25,7 @@ export { describeSnapshot } from "./snapshot-text.ts";
 export {
   WHY_NO_OP,
   describeNoOp,
+  entriesText,
   isOpeningNoOp,
   letterOf,
   nameIn,

@@ -1,6 +1,6 @@
 /**
  * The types through which the page reads the replicated log: each member's log as cells or as a
- * bar, and the facts of one write.
+ * bar, the facts of one write, and those of a member's return.
  */
 import type { Instant } from "../../base/index.ts";
 import type { EntryId, ReplicatedLogs } from "./logs.ts";
@@ -130,6 +130,53 @@ export interface SettledWrites extends EntryId {
   readonly at: Instant;
 }
 
+/** A leader's call, and the reply to it. */
+export interface AnsweredCall {
+  readonly call: LogCall;
+  readonly reply: LogMoment & { readonly term: number };
+}
+
+/** A consistency check: the call asks for the entry before its own, `first - 1`, with this term. */
+export interface Check extends AnsweredCall {
+  readonly previousTerm: number;
+  /** Where the member's log ended when the call was sent, and where the leader's did. */
+  readonly end: number;
+  readonly leadersEnd: number;
+  /** The term under which the member stored that entry. */
+  readonly storedTerm: number | undefined;
+}
+
+interface Return {
+  readonly member: string;
+  /** When the reply came that completes the return. It identifies the return. */
+  readonly at: Instant;
+  /** When the member was reported again, if it had been down or unreachable. */
+  readonly backAt: Instant | undefined;
+}
+
+/** A follower gets the entries that it has missed. */
+export interface CatchUp extends Return {
+  readonly type: "catch-up";
+  /** The first check that failed. */
+  readonly refused: Check | undefined;
+  readonly accepted: Check;
+}
+
+/** A leader that has been replaced without knowing it hears its successor. */
+export interface OldLeader extends Return {
+  readonly type: "old leader";
+  /** The term that it had led. */
+  readonly term: number;
+  /** When it last claimed to lead, or else sent the call that was refused. */
+  readonly claimed: LogMoment;
+  readonly refused: AnsweredCall | undefined;
+  /** It became a candidate, in a term below its successor's. */
+  readonly stood: (LogMoment & { readonly term: number }) | undefined;
+  readonly heard: AnsweredCall;
+}
+
+export type MemberReturn = CatchUp | OldLeader;
+
 /** A write that waits this long for its commit is late: its client may have given up. */
 export const LATE_COMMIT_MS = 3_000;
 
@@ -154,6 +201,8 @@ export interface ReplicatedLogHistory {
   lastBurst(at: Instant): SettledWrites | undefined;
   /** When a write request that was reported without a latency last ended a quiet time. */
   lastOpeningRequest(at: Instant): Instant | undefined;
+  /** The last few members that had found their way back by then, oldest first. */
+  returnsUntil(at: Instant): readonly MemberReturn[];
   /** The writes that were lost so far, oldest first. It is the same list until that changes. */
   lostWrites(): readonly SettledWrites[];
 }

@@ -12,6 +12,7 @@ import type {
   ReplicatedLogHistory,
   LogMoment,
   LogView,
+  MemberReturn,
   SettledWrites,
   ReplicatedLogs,
   WriteFacts,
@@ -98,6 +99,10 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     return this.#burstsAt(at)?.requestedAt;
   }
 
+  returnsUntil(at: Instant): readonly MemberReturn[] {
+    return this.#quietReaderAt(at)?.returns.found ?? [];
+  }
+
   lostWrites(): readonly SettledWrites[] {
     return this.#lostWrites.upTo(this.#now);
   }
@@ -138,12 +143,16 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     return this.#journal.observer.lastFrameAt ?? START;
   }
 
-  /** It is undefined in a busy cluster, whose logs needn't be worked out for this. */
   #burstsAt(at: Instant): Bursts | undefined {
+    return this.#quietReaderAt(at)?.bursts;
+  }
+
+  /** It is undefined in a busy cluster, whose logs needn't be worked out for this. */
+  #quietReaderAt(at: Instant): TapeReader | undefined {
     const { logTape } = this.#journal;
     const count = factsUntil(logTape, at);
     const isBusy = count - factsUntil(logTape, instant(at - TREND_MS)) > BURST_FACTS_LIMIT;
-    return isBusy ? undefined : this.#readerAt(count)?.bursts;
+    return isBusy ? undefined : this.#readerAt(count);
   }
 
   #newReader(target: number): TapeReader {

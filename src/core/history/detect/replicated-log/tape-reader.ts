@@ -10,6 +10,7 @@ import { LateCommits } from "./late-commits.ts";
 import { PartialLogs } from "./partial-logs.ts";
 import { CALM_MS, ReplicationProgress, TREND_MS } from "./progress.ts";
 import { type RebuiltLogs, rebuildLogs } from "./rebuild-logs.ts";
+import { Returns } from "./returns.ts";
 
 /**
  * A new reader starts this many chunks before its target. It then knows only what a viewer who came
@@ -21,6 +22,7 @@ export class TapeReader {
   readonly logs: RebuiltLogs;
   readonly partialLogs: PartialLogs;
   readonly progress: ReplicationProgress;
+  readonly returns: Returns;
   readonly lateCommits = new LateCommits();
   readonly bursts = new Bursts();
   /** The number of the next fact. */
@@ -39,6 +41,7 @@ export class TapeReader {
 
     this.logs = rebuildLogs(reports, habits);
     this.partialLogs = new PartialLogs(this.logs);
+    this.returns = new Returns(this.logs);
     this.next = first;
     this.#tape = tape;
     this.#cuts = tape.cuts;
@@ -64,6 +67,7 @@ export class TapeReader {
     this.logs.add(fact);
     this.lateCommits.add(fact, this.logs);
     this.bursts.add(fact, this.logs);
+    this.returns.add(fact, this.next - 1);
     this.progress.add(fact);
     return fact;
   }

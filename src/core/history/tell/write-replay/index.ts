@@ -1,2 +1,3 @@
 export { replayWrite } from "./replay-write.ts";
 export type { WonElection } from "./write-elections.ts";
+export { findCall, findMessage, kindOf, textOf } from "./write-messages.ts";

@@ -1,11 +1,12 @@
 /** The arrows of a write's step. Each is a message that the source reported. */
 import { type EventLog, instantOfRecord, isLostAt } from "../../../stream/event-log/index.ts";
 import { isReply } from "../../../stream/protocol/index.ts";
-import type {
-  LogCall,
-  LogMoment,
-  MemberStep,
-  WriteFacts,
+import {
+  type LogCall,
+  type LogMoment,
+  type MemberStep,
+  type WriteFacts,
+  entriesText,
 } from "../../../stream/replicated-log/index.ts";
 import { type ReplayStep, type StepMessage, recordsLaterLost } from "../election-replay/index.ts";
 import type { WriteDraft } from "./write-steps.ts";
@@ -57,11 +58,11 @@ export function withLateLosses(facts: WriteFacts, eventLog: EventLog): WriteFact
   return { ...facts, sends };
 }
 
-function findCall(eventLog: EventLog, call: LogCall): StepMessage {
+export function findCall(eventLog: EventLog, call: LogCall): StepMessage {
   return findMessage(eventLog, call, [call.leader, call.member], kindOf(call));
 }
 
-function kindOf({ first, last }: LogCall): string {
+export function kindOf({ first, last }: LogCall): string {
   return last < first ? "heartbeat" : "append-entries";
 }
 
@@ -72,16 +73,15 @@ function plainKind(details: string): string {
   return details.replace("heartbeat", "append-entries");
 }
 
-function textOf({ first, last }: LogCall): string {
-  if (last < first) return "heartbeat";
-  return first === last ? `entry ${first}` : `entries ${first}–${last}`;
+export function textOf({ first, last }: LogCall): string {
+  return last < first ? "heartbeat" : entriesText(first, last);
 }
 
 /**
  * Finds a message's record in the event log. If the record is gone, the message gets a negative
  * number, which no record has.
  */
-function findMessage(
+export function findMessage(
   eventLog: EventLog,
   { at, order }: LogMoment,
   [source, target]: readonly [string, string],
