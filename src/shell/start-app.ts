@@ -10,8 +10,6 @@ import {
   serverFacts,
 } from "../app/sources/index.ts";
 import {
-  SAMPLE_ELECTION,
-  SAMPLE_PARTITION,
   announcesAlarms,
   createPreferences,
   asksForRecording,
@@ -31,6 +29,7 @@ import {
 } from "../app/browser/index.ts";
 import { watchAccess } from "../app/access/watch-access.ts";
 import { endSearchWithSource, rereadSequenceSettings } from "../app/sequence/index.ts";
+import { linkedSample } from "../app/slow-motion/index.ts";
 import { publishProbe } from "./probe.ts";
 import { ScreenNavigator } from "./screens.ts";
 import { setUpPage } from "./set-up-page.ts";
@@ -64,7 +63,7 @@ export async function startApp(): Promise<RunningApp> {
   if (savedPlace === undefined) showAddress(withoutAliases(window.location.href));
 
   const address = readAddress();
-  const namesSample = address.election === SAMPLE_ELECTION || address.sample === SAMPLE_PARTITION;
+  const namesSample = linkedSample(address) !== undefined;
   const lesson = address.lesson ?? address.lecture[0];
 
   // Lessons, links that hold a recording, and other exporters open without the server's token.

@@ -1,11 +1,13 @@
 /** The projector's switch that makes the picture wait, and the name of the stop that waits. */
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import type { AppState } from "../store/index.ts";
+import { type AppState, isAsking } from "../store/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
 import { setWaitsForClicker } from "../ui/projector.ts";
 import { memberNames } from "../ui/session-history.ts";
+import { statusLineText } from "../ui/status/status-line.text.ts";
+import { useStatusLine } from "../ui/use-status-line.ts";
 import { clickerText as text } from "./clicker.text.ts";
 import type { Clicker } from "./clicker.ts";
 import type { Stop } from "./stops.ts";
@@ -37,6 +39,9 @@ export function NextStop({ clicker }: { clicker: Clicker }) {
   const name = useAppStore((state) => stops[0] && nameOf(stops[0], state));
   const label = name && <bdi className="ellipsis">{text.next(name, stops.length - 1)}</bdi>;
 
+  // What comes next may give a question's answer away.
+  if (useAppStore(isAsking)) return <PresentAlarm />;
+
   return (
     <p className="next-stop" role="status">
       {label && stops === putOff ? (
@@ -46,6 +51,16 @@ export function NextStop({ clicker }: { clicker: Clicker }) {
       ) : (
         label
       )}
+    </p>
+  );
+}
+
+/** A wide projector has no header, so a question has the alarm in this place. */
+function PresentAlarm() {
+  const { isAlarm, headline } = useStatusLine();
+  return (
+    <p className="next-stop" role="status">
+      {isAlarm && <bdi className="ellipsis status-bad">{statusLineText.health.now + headline}</bdi>}
     </p>
   );
 }

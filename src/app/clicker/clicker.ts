@@ -13,6 +13,7 @@ import {
 import { type AppStore, type Session, type SlowMotion, sessionHistory } from "../store/index.ts";
 import { sumUpBurst } from "./burst-step.ts";
 import { clickerText } from "./clicker.text.ts";
+import type { Quiz } from "./quiz.ts";
 import { type Stop, StopFinder, isSameWin } from "./stops.ts";
 
 /** A recording that is this far ahead of where its speed would have brought it was sought. */
@@ -33,6 +34,7 @@ export class Clicker {
   readonly stops = createStore<Stops>(() => NO_STOPS);
   readonly #store: AppStore;
   #finder: StopFinder | undefined;
+  #quiz: Quiz | undefined;
   /** “Start afresh” replaces the history, and its stops go with it. */
   #history: EventLogHistory | undefined;
   #lastLook = { at: 0, wall: 0, speed: 1 };
@@ -48,6 +50,7 @@ export class Clicker {
   start(): () => void {
     const look = (): void => this.#look(performance.now());
     withWrites(this.#store, () => undefined);
+    void this.#loadQuiz();
     look();
 
     const timer = setInterval(look, LOOK_EVERY_MS);
@@ -60,6 +63,12 @@ export class Clicker {
       clearInterval(timer);
       unsubscribe();
     };
+  }
+
+  async #loadQuiz(): Promise<void> {
+    // The replays work without their questions.
+    const loaded = await import("./quiz.ts").catch(() => undefined);
+    this.#quiz ??= loaded && new loaded.Quiz(this.#store);
   }
 
   /** Looks for new stops. `wall` is the real time. */
@@ -94,6 +103,7 @@ export class Clicker {
 
   /** Goes to the next step, or else to the next stop, or else lets the picture run. */
   goOn(): void {
+    if (this.#quiz?.goOn()) return;
     this.#sumUpBurst();
     const { slowMotion, time, showStep, showNotice } = this.#store.getState();
     const { waiting, putOff } = this.stops.getState();
@@ -130,6 +140,7 @@ export class Clicker {
 
   /** Goes to the previous step, or else to the last step of the previous stop. */
   goBack(): void {
+    if (this.#quiz?.goBack()) return;
     const { slowMotion, showStep, showNotice } = this.#store.getState();
     if (slowMotion && slowMotion.step > 0) return showStep(slowMotion.step - 1);
 

@@ -1,6 +1,8 @@
 /** Runs a `Clicker` for the open source while the projector's switch is on, and gives it the keys. */
-import { useEffect, useMemo } from "react";
+import { useEffect, useMemo, useState } from "react";
 import { CLICKER_KEYS, SLOW_MOTION_KEYS } from "../keys/keys.ts";
+import { isLecture } from "../slow-motion/index.ts";
+import { pageText } from "../ui/page.text.ts";
 import { useAppStore, usePage, useStepKeys } from "../ui/page/index.ts";
 import { useWaitsForClicker } from "../ui/projector.ts";
 import { Clicker } from "./clicker.ts";
@@ -10,9 +12,10 @@ export function useClicker(): Clicker | undefined {
   const isOn = useWaitsForClicker();
   const source = useAppStore(({ session }) => session?.name);
   const isDescribed = useAppStore(({ cluster }) => cluster.isDescribed);
+  const Kind = useKindOfClicker();
   const clicker = useMemo(
-    () => (isOn && source ? new Clicker(store) : undefined),
-    [store, isOn, source],
+    () => (isOn && source && Kind ? new Kind(store) : undefined),
+    [store, isOn, source, Kind],
   );
 
   useEffect(() => (isDescribed ? clicker?.start() : undefined), [clicker, isDescribed]);
@@ -30,4 +33,19 @@ export function useClicker(): Clicker | undefined {
   useStepKeys(SLOW_MOTION_KEYS, clicker && canEscape ? { leave: () => clicker.escape() } : {});
 
   return clicker;
+}
+
+/** The recorded lecture has a clicker of its own. The result is undefined while that is loading. */
+function useKindOfClicker(): typeof Clicker | undefined {
+  const { store } = usePage();
+  const needsOwn = useAppStore(({ session }) => isLecture(session));
+  const [loaded, setLoaded] = useState<{ LectureClicker: typeof Clicker }>();
+
+  useEffect(() => {
+    if (!needsOwn) return;
+    const fail = (): void => store.getState().showError(pageText.partMissing);
+    import("../lecture/lecture-clicker.ts").then(setLoaded, fail);
+  }, [store, needsOwn]);
+
+  return needsOwn ? loaded?.LectureClicker : Clicker;
 }

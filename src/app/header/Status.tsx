@@ -1,5 +1,5 @@
 /** The state of connection and cluster in the header: the pill, the headline, a few figures. */
-import { type Connection, type AppState, instantFormat } from "../store/index.ts";
+import { type Connection, type AppState, instantFormat, isAsking } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import { useActions, useSampled, useAppStore } from "../ui/page/index.ts";
 import { Button, WholeNames } from "../ui/controls/index.ts";
@@ -15,7 +15,7 @@ const LONG_HEADLINE = 40;
 export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }) {
   const actions = useActions();
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
-  const replayed = useAppStore(nameReplayedMoment);
+  const replayed = useAppStore((state) => nameReplayedMoment(state, line));
   const shown: Partial<StatusLine> = replayed === undefined ? line : { headline: replayed };
   const { headline = "", remark, since, isAlarm, isBad } = shown;
   const { retry } = line;
@@ -48,13 +48,14 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
 
 /**
  * Returns the headline for slow motion, such as “Replay at 14:31:02”. A cluster that is being
- * watched live gets none, because the header goes on showing its present state.
+ * watched live gets none, because the header goes on showing its present state. That state may
+ * answer the clicker's question, so then only an alarm is shown.
  */
-function nameReplayedMoment(state: AppState): string | undefined {
+function nameReplayedMoment(state: AppState, { isAlarm }: StatusLine): string | undefined {
   const { slowMotion, time, session } = state;
   const step = slowMotion?.replay.steps[slowMotion.step];
   const isPresent = time === undefined && session?.name.type !== "recording";
-  if (step === undefined || isPresent) return undefined;
+  if (step === undefined || (isPresent && (isAlarm || !isAsking(state)))) return undefined;
   return statusLineText.health.replaying(instantFormat(state)(step.at));
 }
 

@@ -14,7 +14,7 @@ import {
 import { labelRemoverOf, withoutLabel } from "../../core/history/tell/election-replay/index.ts";
 import { eventLogWithoutTexts } from "../../core/stream/sharing/index.ts";
 import { measuredWidth } from "../graph/paint/index.ts";
-import type { AppState } from "../store/index.ts";
+import { type AppState, wordedReplay } from "../store/index.ts";
 import { type SequenceTarget, laneTargetUnder } from "./canvas/index.ts";
 import type { ShownMessages } from "./view-state.ts";
 
@@ -29,7 +29,8 @@ export class FoldedView {
   compose(input: SequenceInput, state: AppState, isFollowing: boolean, keepsTexts = true) {
     const { time, slowMotion, cluster } = state;
     const playback = { isLive: time === undefined, isPlaying: time?.playing === true };
-    const view = this.window.update(input, { ...playback, isFollowing, slowMotion });
+    const worded = slowMotion && { replay: wordedReplay(slowMotion), step: slowMotion.step };
+    const view = this.window.update(input, { ...playback, isFollowing, slowMotion: worded });
     const { nodes } = view.outlined?.step?.cluster ?? cluster;
     const exporter = input.order.find((uuid) => nodes.get(uuid)?.isExporter);
     const rows = keepsTexts ? view.rows : view.rows.map((row) => rowWithoutLabels(row, state));

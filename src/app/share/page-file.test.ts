@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { createClassroomPage, createReplayPage } from "./page-file.ts";
+import { createClassroomPage, createExporterPage, createReplayPage } from "./page-file.ts";
 
 const FILES: Readonly<Record<string, string>> = {
   "files.json": JSON.stringify({
@@ -11,6 +11,7 @@ const FILES: Readonly<Record<string, string>> = {
       "assets/simulation-d4.js",
       "assets/simulation-e5.js",
       "assets/worker-f6.js",
+      "assets/pfsd-lecture-h8.js",
       "index.html",
     ],
   }),
@@ -20,6 +21,7 @@ const FILES: Readonly<Record<string, string>> = {
   "assets/time-c3.js": 'import{a}from"./simulation-e5.js";a("é")',
   "assets/simulation-d4.js": "new Worker(new URL(`worker-f6.js`,import.meta.url).href)",
   "assets/worker-f6.js": "onmessage=()=>{}",
+  "assets/pfsd-lecture-h8.js": "export const lecture=1",
   "licenses.md": "Copyright <a@b> </script>",
   "assets/simulation-e5.js": "export const a=(x)=>x+`<!--<script></script>😀`",
 };
@@ -68,6 +70,20 @@ describe("a page in one file", () => {
       "simulation-d4.js": 'new Worker(import.meta.resolve("raftglass/worker-f6.js"))',
       "worker-f6.js": FILES["assets/worker-f6.js"],
     });
+  });
+
+  test("only the classroom holds the recorded lecture", async () => {
+    const pages = [
+      await createClassroomPage("", load),
+      await createExporterPage(load),
+      await createReplayPage({ title: "one", text: "[]" }, load),
+    ];
+    const texts = await Promise.all(pages.map((page) => page.text()));
+    expect(texts.map((html) => "pfsd-lecture-h8.js" in scriptsIn(html))).toEqual([
+      true,
+      false,
+      false,
+    ]);
   });
 
   test("the place at which the classroom opens stays text", async () => {

@@ -16,6 +16,8 @@ const NEVER_SAVED = /^assets\/(?:reading-worker|decode-(?:xz|zstd))-/;
 /** Scripts that a replay file leaves out, unless one of its other scripts imports them. */
 const NOT_REPLAYED =
   /^assets\/(?:open-)?(?:worker|lesson|simulation|playground|exercise|operator|class|own)/i;
+/** The recorded lecture. Only the classroom has it: a daemon's page would make every visit wait. */
+const LECTURE = /^assets\/pfsd-lecture-/;
 
 /** What to do if the app doesn't start. A phone's preview of a file runs no scripts. */
 const ADVICE = {
@@ -38,6 +40,7 @@ export type LoadPageFile = (path: string) => Promise<string>;
 interface PageContent {
   readonly title: string;
   readonly hasSimulation: boolean;
+  readonly hasLecture?: boolean;
   readonly mayConnect?: boolean;
   /** The HTML of the element that tells the page what to open at its start. */
   readonly opens: string;
@@ -62,7 +65,7 @@ export async function createReplayPage(
  */
 export function createClassroomPage(place: string, load: LoadPageFile): Promise<Blob> {
   const opens = `<meta name="raftglass-classroom" content="${escapeHtml(place)}" />`;
-  return createPage({ title: "Learn Raft", hasSimulation: true, opens }, load);
+  return createPage({ title: "Learn Raft", hasSimulation: true, hasLecture: true, opens }, load);
 }
 
 /**
@@ -74,10 +77,13 @@ export function createExporterPage(load: LoadPageFile): Promise<Blob> {
 }
 
 async function createPage(content: PageContent, load: LoadPageFile): Promise<Blob> {
-  const { title, hasSimulation, mayConnect = false, opens } = content;
+  const { title, hasSimulation, hasLecture = false, mayConnect = false, opens } = content;
   const { files } = JSON.parse(await load(FILE_LIST)) as { readonly files: readonly string[] };
   const wanted = files.filter(
-    (path) => !NEVER_SAVED.test(path) && (hasSimulation || !NOT_REPLAYED.test(path)),
+    (path) =>
+      !NEVER_SAVED.test(path) &&
+      (hasSimulation || !NOT_REPLAYED.test(path)) &&
+      (hasLecture || !LECTURE.test(path)),
   );
   const scripts = await scriptsOf(wanted, load);
   const entry = [...scripts.keys()].find(isFirstLoaded);

@@ -4,7 +4,7 @@ import { STEPPER } from "../browser/index.ts";
 import { SLOW_MOTION_KEYS } from "../keys/keys.ts";
 import { Button, Icon, IconButton, StepDots } from "../ui/controls/index.ts";
 import { usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
-import { type SlowMotion, instantFormat } from "../store/index.ts";
+import { type SlowMotion, instantFormat, wordedReplay } from "../store/index.ts";
 import { ELECTION_SAMPLE, PARTITION_SAMPLE, isSample } from "./samples.ts";
 import { foldingOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
 import { SlowMotionBadge } from "./StepSentence.tsx";
@@ -54,7 +54,7 @@ export function StepDock(props: {
   const { step, isPlaying } = slowMotion;
   return (
     <section className="step-dock" aria-label={text.name}>
-      <StepStrip {...slowMotion} />
+      <StepStrip {...slowMotion} replay={wordedReplay(slowMotion)} />
       <SlowMotionBadge />
       <IconButton
         icon="previous"
@@ -79,7 +79,7 @@ export function StepDock(props: {
         aria-disabled={step === last && !clicker}
         onClick={() => (clicker ? clicker.goOn() : move(1))}
       />
-      <Progress {...slowMotion} />
+      <Progress {...slowMotion} replay={wordedReplay(slowMotion)} count={last + 1} />
       {props.children}
       {slowMotion.replay.type === "election" && <FoldButton {...slowMotion} />}
       <Button
@@ -142,7 +142,7 @@ function takeFocus(button: HTMLElement | null): void {
   if (document.hasFocus()) button?.focus({ preventScroll: true });
 }
 
-function Progress({ replay, step }: SlowMotion) {
+function Progress({ replay, step, count }: SlowMotion & { count: number }) {
   const { title, steps, notes, isTimedAsReceived } = replay;
   const isSimulation = useAppStore(({ simulation }) => simulation !== undefined);
   const format = useAppStore(instantFormat);
@@ -154,7 +154,7 @@ function Progress({ replay, step }: SlowMotion) {
     replay.type === "election" && replay.sections.findLast(({ first }) => first <= single);
 
   const details = [
-    text.place(step + 1, steps.length),
+    text.place(step + 1, count),
     section && section.outcome && `${section.title}: ${section.outcome}`,
     isTimedAsReceived && !isSimulation
       ? text.timesAsReceived
@@ -173,7 +173,7 @@ function Progress({ replay, step }: SlowMotion) {
         <time>{steps[0] && format(steps[0].at)} · </time>
         {details.filter(Boolean).join(" · ")}
       </p>
-      <StepDots count={steps.length} current={step} />
+      <StepDots count={count} current={step} />
       {notes.length > 0 && <p className="step-notes small muted">{notes.join(" ")}</p>}
     </div>
   );

@@ -1,4 +1,5 @@
 /** The step in view, in a sentence above the picture. */
+import { wordedReplay } from "../store/index.ts";
 import { WholeNames } from "../ui/controls/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
@@ -9,7 +10,9 @@ export function SlowMotionBadge() {
 }
 
 export function StepSentence() {
-  const step = useAppStore(({ slowMotion }) => slowMotion?.replay.steps[slowMotion.step]);
+  const step = useAppStore(
+    ({ slowMotion }) => slowMotion && wordedReplay(slowMotion).steps[slowMotion.step],
+  );
   return (
     <p className="step-sentence" aria-live="polite" aria-atomic="true">
       <bdi dir="ltr">

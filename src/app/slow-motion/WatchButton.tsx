@@ -5,7 +5,13 @@ import { Button, ChoiceButton, Icon } from "../ui/controls/index.ts";
 import { usePage, useSampled } from "../ui/page/index.ts";
 import { type AppState, sessionHistory } from "../store/index.ts";
 import { openSample } from "./replay-links.ts";
-import { ELECTION_SAMPLE, PARTITION_SAMPLE, type Sample } from "./samples.ts";
+import {
+  ELECTION_SAMPLE,
+  LECTURE_SAMPLE,
+  PARTITION_SAMPLE,
+  type Sample,
+  hasLecture,
+} from "./samples.ts";
 import { slowMotionText as text } from "./slow-motion.text.ts";
 import { sessionElections, watchElection } from "./slow-motion.ts";
 
@@ -83,7 +89,7 @@ export function SlowMotionButton({
 }
 
 /**
- * The buttons that open the two sample recordings. `onOpen` is called first, so that a dialog with
+ * The buttons that open the sample recordings. `onOpen` is called first, so that a dialog with
  * these buttons can close.
  */
 export function SampleButtons({ onOpen }: { onOpen?: () => void }) {
@@ -93,7 +99,8 @@ export function SampleButtons({ onOpen }: { onOpen?: () => void }) {
     void openSample(page, sample);
   };
 
-  return [ELECTION_SAMPLE, PARTITION_SAMPLE].map((sample) => (
+  const lecture = hasLecture() ? [LECTURE_SAMPLE] : [];
+  return [ELECTION_SAMPLE, PARTITION_SAMPLE, ...lecture].map((sample) => (
     <ChoiceButton
       key={sample.text.title}
       choice={sample.text}

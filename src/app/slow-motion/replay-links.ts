@@ -12,6 +12,7 @@ import {
   withSavedPlace,
 } from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";
+import { setWaitsForClicker } from "../ui/projector.ts";
 import type { Actions, Session, AppState, AppStore } from "../store/index.ts";
 import { freshStartOf } from "../afresh/fresh-start.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
@@ -26,7 +27,18 @@ import {
   watchWrite,
   withWrites,
 } from "./slow-motion.ts";
-import { ELECTION_SAMPLE, LOST_ENTRY, PARTITION_SAMPLE, type Sample, isSample } from "./samples.ts";
+import {
+  ELECTION_SAMPLE,
+  LECTURE_NAME,
+  LECTURE_SAMPLE,
+  LOST_ENTRY,
+  PARTITION_SAMPLE,
+  type Sample,
+  hasLecture,
+  isLecture,
+  isSample,
+  linkedSample,
+} from "./samples.ts";
 
 interface LinkedPage {
   readonly store: AppStore;
@@ -79,19 +91,17 @@ export function followReplayLinks(page: LinkedPage, savedQuery = ""): void {
     const { slowMotion, session } = store.getState();
     if (slowMotion !== undefined) return;
 
-    const sample =
-      election === SAMPLE_ELECTION
-        ? ELECTION_SAMPLE
-        : address.sample === SAMPLE_PARTITION && PARTITION_SAMPLE;
-
+    const sample = linkedSample(address);
     const link = {
       time: election === undefined || sample === ELECTION_SAMPLE ? undefined : Number(election),
       write,
       step,
     };
     if (sample && !isSample(session, sample)) {
-      void openSample(page, sample, link);
-    } else if (sample || (election ?? write) !== undefined) {
+      void openSample(page, sample, link).then(
+        () => isLecture(store.getState().session) && openLinked(href),
+      );
+    } else if ((sample && sample !== LECTURE_SAMPLE) || (election ?? write) !== undefined) {
       stopWaiting = watchLinked(page, link);
     } else if (request !== undefined) {
       stopWaiting = watchLinkedRequest(store, Number(request), step);
@@ -99,10 +109,12 @@ export function followReplayLinks(page: LinkedPage, savedQuery = ""): void {
   };
 
   store.subscribe((state, before) => {
-    if (state.slowMotion === before.slowMotion) return;
+    const lecture = isLecture(state.session) ? LECTURE_NAME : undefined;
+    const hasLeftLecture = lecture === undefined && isLecture(before.session);
+    if (state.slowMotion === before.slowMotion && !hasLeftLecture) return;
     const replayed = state.slowMotion && state.session;
     updateAddress({
-      sample: isSample(replayed, PARTITION_SAMPLE) ? SAMPLE_PARTITION : undefined,
+      sample: isSample(replayed, PARTITION_SAMPLE) ? SAMPLE_PARTITION : lecture,
       ...replayParameters(state),
       ...(isSample(replayed, ELECTION_SAMPLE) && { election: SAMPLE_ELECTION }),
     });
@@ -125,10 +137,20 @@ export async function openSample(
   link: ReplayLink = {},
 ): Promise<void> {
   const { store, actions } = page;
+  if (sample === LECTURE_SAMPLE && !hasLecture()) {
+    return store.getState().showError(slowMotionText.noLecture);
+  }
+
   const recording = await sample.load().catch(() => undefined);
   if (recording === undefined) return store.getState().showError(pageText.partMissing);
   await actions.openRecording(sample.text.source, recording.default, { keepsLive: true });
-  if (isSample(store.getState().session, sample)) watchLinked(page, link);
+  if (!isSample(store.getState().session, sample)) return;
+  if (sample === LECTURE_SAMPLE) {
+    // Its clicker opens the first chapter.
+    setWaitsForClicker(true);
+  } else {
+    watchLinked(page, link);
+  }
 }
 
 function watchLinked(page: LinkedPage, { time, write, step }: ReplayLink): () => void {

@@ -31,6 +31,12 @@ export const slowMotionText = {
   timesAsReceived: "times as received",
   waited: (ms: number) =>
     ms < 1 ? "within 1 ms of the request" : `${formatDuration(duration(ms))} after the request`,
+  noLecture: "This copy of the page doesn't have the lecture. Run “raftglass serve” for it.",
+  lecture: {
+    title: "Give a real lecture",
+    text: "Five recorded pfsd daemons, in ten minutes of clicks",
+    source: "a recorded lecture on pfsd",
+  },
   partition: {
     title: "Watch a real partition",
     text: "Five pfsd daemons split, and lose a write",

@@ -11,6 +11,23 @@ export interface SlowMotion {
   /** The index of the step in view. */
   readonly step: number;
   readonly isPlaying: boolean;
+  /** The clicker's question or answer, in place of the step's sentence. Any move ends it. */
+  readonly prompt?: Prompt | undefined;
+}
+
+interface Prompt {
+  readonly isQuestion: boolean;
+  /** The replay with those words. At a question, it lacks all that would give the answer away. */
+  readonly replay: Replay;
+}
+
+/** The replay whose words the page shows. Links, images and videos have no prompts. */
+export function wordedReplay({ replay, prompt }: SlowMotion): Replay {
+  return prompt?.replay ?? replay;
+}
+
+export function isAsking({ slowMotion }: PlaybackState): boolean {
+  return slowMotion?.prompt?.isQuestion === true;
 }
 
 /** The entry, logs and caption of the step in view, while a write is replayed. */
@@ -32,7 +49,7 @@ export interface PlaybackActions {
   /** Swaps in a newer replay of the same election or write, at `step` or the step in view. */
   replaceReplay: (replay: Replay, step?: number) => void;
   /** Pauses slow motion at the step with this index. */
-  showStep: (step: number) => void;
+  showStep: (step: number, prompt?: Prompt) => void;
   playNextStep: () => void;
   /** Plays or pauses. At the last step, it starts over. */
   toggleSlowMotion: () => void;
@@ -54,11 +71,15 @@ export const createPlaybackSlice: Slice<PlaybackState & PlaybackActions, Used> =
     set({ slowMotion: atStep(replay, step, isPlaying), isSharing: false }),
   replaceReplay: (replay, step) =>
     set(({ slowMotion }) => ({
-      slowMotion: slowMotion && atStep(replay, step ?? slowMotion.step, slowMotion.isPlaying),
+      slowMotion: slowMotion && {
+        ...((step ?? slowMotion.step) === slowMotion.step && slowMotion),
+        ...atStep(replay, step ?? slowMotion.step, slowMotion.isPlaying),
+      },
     })),
-  showStep(step) {
+  showStep(step, prompt) {
     const replay = get().slowMotion?.replay;
-    if (replay?.steps[step] !== undefined) set({ slowMotion: atStep(replay, step, false) });
+    if (replay?.steps[step] === undefined) return;
+    set({ slowMotion: { ...atStep(replay, step, false), ...(prompt && { prompt }) } });
   },
   playNextStep() {
     const { slowMotion } = get();
