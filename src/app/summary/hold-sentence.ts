@@ -73,7 +73,7 @@ function subjectOf({
   claims,
 }: SummarySentence): string | undefined {
   if (votes) return votes.subject;
-  if (isAboutEntry) return JSON.stringify(entry ?? "requests");
+  if (isAboutEntry) return JSON.stringify(entry);
   if (election === "first") return JSON.stringify(claims?.election);
   return claims?.split && "split";
 }
