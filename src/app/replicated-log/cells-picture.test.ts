@@ -49,22 +49,37 @@ it.each([
   expect(caption?.lead).not.toContain("at least three");
 });
 
-it.each([
-  [[13, 13, 13], ""],
-  [[16, 13, 13], "n0 stores some entries under another term."],
-  [[16, 13, 14], "n0 and n2 store some entries under another term."],
-  [[16, 15, 14], "The members store some entries under different terms."],
-  [[16, 16, 16], ""],
-])("explains committed entries of term 13 that are stored under the terms %j", (terms, rest) => {
+/** The picture of entry 22 of term 13, which the members store under these terms. */
+function pictureOfCopies(terms: readonly number[], commitIndex: number, contested: string[] = []) {
   const { inbox, send } = watchLog();
   const nodes = terms.map((_, index) => ({ uuid: `n${index}`, state: "follower" }));
   send(1, { type: "state", nodes });
-  const runs = [{ first: 20, last: 22, term: 13 }];
+  const before = { first: 20, last: 21, term: 12 };
+  const runs = [before, { first: 22, last: 22, term: 13 }];
   const logOf = (term: number) => {
-    return { runs, labels: [{ first: 20, last: 22, term }], lastIndex: 22, commitIndex: 22 };
+    return { runs, labels: [before, { first: 22, last: 22, term }], lastIndex: 22, commitIndex };
   };
   const members = new Map(terms.map((term, index) => [`n${index}`, logOf(term)]));
+  const committed = runs.filter(({ last }) => last <= commitIndex);
   const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
-  const { caption } = cellsPicture({ members, committed: runs }, context);
-  expect(caption).toEqual({ lead: "Committed up to 22.", rest });
+
+  const { caption, rows } = cellsPicture({ members, committed, contested }, context);
+  const cells = rows.flatMap((row) => row.cells).filter(({ first }) => first === 22);
+  return { rest: caption?.rest, colors: cells.map(({ term, colorTerm = term }) => colorTerm) };
+}
+
+const TWO_TERMS = "All copies of entry 22 are the same: pfsd gives a copy its holder's term.";
+
+it.each([
+  [[13, 13, 13], "", [13, 13, 13]],
+  [[16, 13, 13], TWO_TERMS, [13, 13, 13]],
+  [[16, 15, 14], TWO_TERMS, [13, 13, 13]],
+  [[16, 16, 16], "", [16, 16, 16]],
+])("explains a committed entry that is stored under the terms %j", (terms, rest, colors) => {
+  expect(pictureOfCopies(terms, 22)).toEqual({ rest, colors });
+});
+
+it("explains two terms before the commit too, but not if the ids differ", () => {
+  expect(pictureOfCopies([16, 13, 13], 21).rest).toContain(TWO_TERMS);
+  expect(pictureOfCopies([16, 13, 13], 22, ["22 13"])).toEqual({ rest: "", colors: [16, 13, 13] });
 });

@@ -41,3 +41,4 @@ export {
   describeReplacement,
 } from "./settled-text.ts";
 export { type LogColumn, endsAround, joinColumns } from "./log-columns.ts";
+export { WHY_TWO_TERMS, hasTwoTerms } from "./two-terms.ts";

@@ -54,6 +54,8 @@ export interface ReplicatedLogs {
   readonly committed: readonly TermRun[];
   /** What the source calls the newest entries. Read it with `nameIn`. */
   readonly names?: ReadonlyMap<string, EntryName>;
+  /** The entries, by `nameKey`, that were sent with different ids, so that their copies may differ. */
+  readonly contested?: readonly string[];
   /** The entries that were appended before the stream began, or in a gap of it. */
   readonly unwatched?: readonly LogColumn[];
 }

@@ -137,3 +137,16 @@ it("draws no bar for a member that is down after a gap", () => {
   send(5_000, { type: "state", nodes, origin: { kind: "myraft" } });
   expect(barsAt(5_000)).toEqual(["a"]);
 });
+
+it.each([
+  ["pfsd", "x", undefined],
+  ["pfsd", "y", ["10 2"]],
+  ["myraft", "y", undefined],
+])("notices if %s sends an entry with the id x, and then with %s", (kind, second, contested) => {
+  const { send, history } = watch(kind);
+  for (const [n, id] of ["x", second].entries()) {
+    const payload = { term: 2, prevLogIndex: 9, prevLogTerm: 2, entries: [{ term: 2, id }] };
+    send(100 + n, { type: "event", source: "a", target: "b", details: "append-entries", payload });
+  }
+  expect(history.logsAt(instant(200)).contested).toEqual(contested);
+});

@@ -40,6 +40,7 @@ import {
 import { KnownNames } from "./known-names.ts";
 import { LeaderLogs } from "./leader-logs.ts";
 import { type Runs, mergeRuns, parseLogTerms, conflictingRuns, runOf } from "./runs.ts";
+import { SentIds } from "./sent-ids.ts";
 import { RebuiltMember } from "./rebuilt-member.ts";
 
 /** A polled report may be this much older than a message that came before it. */
@@ -56,6 +57,7 @@ export class RebuiltLogs {
   committed: Runs = [];
   names = new KnownNames();
   #leaders = new LeaderLogs();
+  #ids = new SentIds();
   readonly #habits: ExporterHabits;
 
   constructor(habits: ExporterHabits) {
@@ -99,7 +101,9 @@ export class RebuiltLogs {
       const log = member.logAt(now, this.#habits);
       if (log !== undefined && (includesOld || !member.isOld)) members.set(uuid, log);
     }
-    return { members, committed: this.committed, names: this.names.all };
+    const { contested } = this.#ids;
+    const names = this.names.all;
+    return { members, committed: this.committed, names, ...(contested && { contested }) };
   }
 
   /**
@@ -176,8 +180,13 @@ export class RebuiltLogs {
   #nameSent(call: CallFact): void {
     for (const entry of call.entries) {
       const { index, kind, label } = entry;
-      const term = (kind ?? label) === undefined ? undefined : this.leadersTermAt(call.term, index);
-      if (term !== undefined) this.names.add({ index, term }, entry);
+      const id = this.#habits.relabelsEntries && entry.id;
+      const isNamed = (kind ?? label ?? id) !== undefined;
+      const term = isNamed ? this.leadersTermAt(call.term, index) : undefined;
+      if (term === undefined) continue;
+
+      this.names.add({ index, term }, entry);
+      if (id !== undefined) this.#ids.add({ index, term }, id);
     }
   }
 
@@ -336,6 +345,7 @@ export class RebuiltLogs {
     this.committed = [];
     this.names = new KnownNames();
     this.#leaders = new LeaderLogs();
+    this.#ids = new SentIds();
     for (const report of reports) this.#onReport(report, false);
   }
 }

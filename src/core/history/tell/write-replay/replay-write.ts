@@ -36,7 +36,10 @@ import {
   type LogMoment,
   type MemberStep,
   type WriteFacts,
+  WHY_TWO_TERMS,
+  hasTwoTerms,
   letterOf,
+  nameIn,
 } from "../../../stream/replicated-log/index.ts";
 import type { Split } from "../../../stream/splits/index.ts";
 import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
@@ -154,11 +157,32 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   return {
     type: "write",
     entry,
-    steps,
+    steps: withTwoTermsAside(steps),
     ...outcomeOf(facts, state.holders.size),
     isTimedAsReceived: !isStamped,
     notes: facts.appended ? [] : ["The source did not show how this entry was appended."],
   };
+}
+
+/** Adds a step on pfsd's habit, after the first that shows the entry with two terms. */
+function withTwoTermsAside(steps: readonly ReplayStep[]): readonly ReplayStep[] {
+  const place = steps.findIndex(({ write }) => write && hasTwoTerms(write.logs, write.entry));
+  const step = steps[place];
+  if (step?.write === undefined) return steps;
+
+  const isWrite = nameIn(step.write.logs, step.write.entry)?.kind === "write";
+  return steps.toSpliced(place + 1, 0, {
+    ...step,
+    kind: "write",
+    isUnnumbered: true,
+    write: { ...step.write, phase: "open", members: [], won: undefined, tellsHealing: false },
+    changes: [],
+    messages: [],
+    requests: [],
+    label: "One entry, two terms",
+    headline: WHY_TWO_TERMS,
+    explanation: `It is the same ${isWrite ? "write" : "entry"}.`,
+  });
 }
 
 /** Whether the refusal came from across the `split` of the append, and no split was left after it. */

@@ -1,0 +1,15 @@
+/** Finds and explains one entry that members keep under different terms, which is a habit of pfsd. */
+import { nameKey } from "./entry-names.ts";
+import type { EntryId, ReplicatedLogs } from "./logs.ts";
+import { termInRuns } from "./term-runs.ts";
+
+export const WHY_TWO_TERMS = "pfsd gives a copy its holder's term.";
+
+/** Whether the copies of this entry have different terms, and no ids show them to differ. */
+export function hasTwoTerms({ members, contested }: ReplicatedLogs, entry: EntryId): boolean {
+  const { index, term } = entry;
+  const terms = [...members.values()]
+    .filter(({ runs, lastIndex }) => index <= lastIndex && termInRuns(runs, index) === term)
+    .map(({ labels = [] }) => termInRuns(labels, index) ?? term);
+  return new Set(terms).size > 1 && contested?.includes(nameKey(entry)) !== true;
+}
