@@ -43,7 +43,13 @@ test.for(SEEDS)("lecture %d stops once at each win, and at writes with their tru
 });
 
 test.for(SEEDS)("lecture %d on an exporter without extensions stops once at each win", (seed) => {
-  const { stops, winners, trueWinners } = watch(drawPlainLecture(seed, FAULTS));
+  const { stops, viewers, winners, trueWinners } = watch(drawPlainLecture(seed, FAULTS));
   expect(winners).toEqual(trueWinners);
-  expect(stops).toHaveLength(winners.length);
+
+  // Its only other stops are at write requests.
+  const requestTimes = viewers[0]!.stream.flatMap(({ at, messages }) =>
+    messages.some((each) => each.type === "event" && each.details === "write-request") ? at : [],
+  );
+  const others = stops.filter(({ type, at }) => type !== "request" || !requestTimes.includes(at));
+  expect(others).toHaveLength(winners.length);
 });
