@@ -21,6 +21,7 @@ export type Parameter =
   | "election"
   | "write"
   | "request"
+  | "return"
   | "step"
   | "embed"
   | "time"
@@ -73,6 +74,7 @@ export function readAddress(href = window.location.href) {
     election: parameter("election"),
     write: entryIn(parameter("write")),
     request: parameter("request"),
+    return: parameter("return"),
     step: stepIn(parameter("step")),
     isEmbedded: parameter("embed") !== undefined,
     /** Whether an embedded page shows the time bar, which it hides by default. */

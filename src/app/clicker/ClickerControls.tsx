@@ -67,6 +67,9 @@ function PresentAlarm() {
 
 function nameOf(stop: Stop, { session, cluster }: AppState): string | undefined {
   if (stop.type === "request") return text.request;
+  if (stop.type === "return") {
+    return session && text.return(memberNames(session, cluster)(stop.member));
+  }
   if (stop.type !== "election") return text[stop.type](stop.entry.index);
   return session && text.election(memberNames(session, cluster)(stop.election.winner ?? ""));
 }

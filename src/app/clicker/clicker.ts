@@ -7,6 +7,7 @@ import {
   sessionElections,
   watchElection,
   watchRequest,
+  watchReturn,
   watchWrite,
   withWrites,
 } from "../slow-motion/index.ts";
@@ -211,7 +212,11 @@ export class Clicker {
       pause();
     } else {
       withWrites(store, () => {
-        watchWrite(store, stop.entry);
+        if (stop.type === "return") {
+          watchReturn(store, stop.at);
+        } else {
+          watchWrite(store, stop.entry);
+        }
         pause();
       });
     }
@@ -233,7 +238,7 @@ function isReplayOf(stop: Stop, { replay }: SlowMotion): boolean {
   if (stop.type === "election") {
     return replay.type === "election" && isSameWin(replay.span, stop.election);
   }
-  if (stop.type === "request") return replay.type === "request" && replay.at === stop.at;
+  if (!("entry" in stop)) return replay.type === "request" && replay.at === stop.at;
   const { index, term } = stop.entry;
   return replay.type === "write" && replay.entry.index === index && replay.entry.term === term;
 }

@@ -6,7 +6,7 @@ import { instant } from "../../core/base/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { StopFinder } from "./stops.ts";
 
-test("a lecture on five pfsd daemons stops at each win and write, and at nothing else", () => {
+test("a lecture on five pfsd daemons stops at each win, write and return, and at nothing else", () => {
   const { inbox, live, advance } = fakePage(undefined, 65_536);
   const told: string[] = [];
   let finder: StopFinder | undefined;
@@ -24,7 +24,9 @@ test("a lecture on five pfsd daemons stops at each win and write, and at nothing
       told.push(
         stop.type === "election"
           ? `${nameOf(stop.election.winner ?? "")} wins term ${stop.election.leadership?.term}`
-          : `${stop.type} ${"entry" in stop && `${stop.entry.index} of term ${stop.entry.term}`}`,
+          : stop.type === "return"
+            ? `${nameOf(stop.member)} returns`
+            : `${stop.type} ${"entry" in stop && `${stop.entry.index} of term ${stop.entry.term}`}`,
       );
     }
   }
@@ -36,6 +38,7 @@ test("a lecture on five pfsd daemons stops at each win and write, and at nothing
     "host-5 wins term 5",
     "host-4 wins term 7",
     "host-5 wins term 9",
+    "host-4 returns",
     "host-4 wins term 15",
     "host-3 wins term 17",
     "write 11 of term 17",
@@ -43,6 +46,7 @@ test("a lecture on five pfsd daemons stops at each win and write, and at nothing
     "host-2 wins term 19",
     "host-1 wins term 21",
     "host-3 wins term 23",
+    "host-1 returns",
     "host-5 wins term 25",
     "host-1 wins term 27",
     "host-4 wins term 38",

@@ -1,5 +1,5 @@
 /**
- * Chooses the *stops*: the elections and writes at which the picture waits for the lecturer.
+ * Chooses the *stops*: the elections, writes and returns at which the picture waits for the lecturer.
  *
  * - An election is a stop once it has a winner. So failed rounds, and the campaigns of a minority,
  *   are none of their own.
@@ -7,6 +7,7 @@
  * - A lost write is a stop once it is overwritten, and conflicts with a committed entry.
  * - If the source reports no log, a write request is a stop once the leader's calls follow it,
  *   unless it continues a burst.
+ * - A return is a stop once it is complete. Followers that catch up together are one stop.
  *
  * Entries are stops only while the logs are drawn as cells, which those of a busy cluster are not.
  */
@@ -29,6 +30,7 @@ import { replicatedLogOf } from "../store/replicated-log.ts";
 export type Stop =
   | { readonly type: "election"; readonly at: Instant; readonly election: Election }
   | { readonly type: "request"; readonly at: Instant }
+  | { readonly type: "return"; readonly at: Instant; readonly member: string }
   | { readonly type: "write" | "lost write"; readonly at: Instant; readonly entry: EntryId };
 
 /** A write is looked for among this many entries, since a no-op or a new member may come first. */
@@ -51,12 +53,15 @@ export class StopFinder {
   /** The bursts that began with a stop, the latest last. Only that one may still grow. */
   readonly #bursts: { readonly entry: EntryId; last: number }[] = [];
   #lastRequestAt: Instant;
+  /** When the last return was completed, and the last that was a stop. */
+  #lastReturn: { readonly at: number; readonly stopAt: number };
 
   constructor(session: Session, since: Instant) {
     const newest = replicatedLogOf(session).logsAt(since).committed.at(-1);
     const write = newest && findWrite(session, newest, newest.last);
     this.#since = since;
     this.#lastRequestAt = since;
+    this.#lastReturn = { at: since, stopAt: -Infinity };
     this.#commitIndex = newest?.last ?? 0;
     this.#lastCommit = write?.committed ?? this.#lastCommit;
   }
@@ -67,6 +72,7 @@ export class StopFinder {
       ...this.#takeLoss(session, now),
       ...this.#takeCommit(session, now),
       ...this.#takeRequest(session, now),
+      ...this.#takeReturns(session, now),
     ];
     return [...this.#takeElections(session, now), ...writes].toSorted((a, b) => a.at - b.at);
   }
@@ -141,6 +147,19 @@ export class StopFinder {
     const replay = requestReplayOf(session, at);
     if (replay !== undefined || now - at >= BURST_PAUSE_MS) this.#lastRequestAt = at;
     return replay ? [{ type: "request", at }] : [];
+  }
+
+  #takeReturns(session: Session, now: Instant): readonly Stop[] {
+    const history = replicatedLogOf(session);
+    return history.returnsUntil(now).flatMap(({ type, at, member }): readonly Stop[] => {
+      if (at <= this.#lastReturn.at) return [];
+
+      const { stopAt } = this.#lastReturn;
+      const isAlike = type === "catch-up" && at - stopAt < BURST_PAUSE_MS;
+      const isStop = !isAlike && history.viewAt(now).type === "cells";
+      this.#lastReturn = { at, stopAt: isStop ? at : stopAt };
+      return isStop ? [{ type: "return", at, member }] : [];
+    });
   }
 
   /** The lost writes of a term are the end of its leader's log, and so one stop. */

@@ -10,6 +10,7 @@ export {
 export { followReplayLinks, sharedReplayParameters, whenRead } from "./replay-links.ts";
 export { findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
 export { findLastRequest, findRecentBurst, requestReplayOf } from "./requests.ts";
+export { watchReturn } from "./returns.ts";
 export { isLecture, linkedSample } from "./samples.ts";
 export { type UncommittedWrite, findUncommittedWrite, isClientWrite } from "./uncommitted-write.ts";
 export {

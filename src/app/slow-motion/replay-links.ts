@@ -18,6 +18,7 @@ import { freshStartOf } from "../afresh/fresh-start.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 import { singlesOf, unfoldedStepIndex } from "./folding.ts";
 import { findLinkedRequest, requestReplayOf } from "./requests.ts";
+import { findLinkedReturn, watchReturn } from "./returns.ts";
 import { hasReached, linkClock, nameSteps } from "./step-links.ts";
 import type * as Writes from "./writes.ts";
 import {
@@ -53,7 +54,13 @@ const TOLERANCE_MS = 50;
  */
 const LIVE_TOLERANCE_MS = 5_000;
 
-const NO_REPLAY = { election: undefined, write: undefined, request: undefined, step: undefined };
+const NO_REPLAY = {
+  election: undefined,
+  write: undefined,
+  request: undefined,
+  return: undefined,
+  step: undefined,
+};
 
 /**
  * The URL parameters of the current replay. A write is identified by its entry, or else by the time
@@ -68,7 +75,9 @@ function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (replay.type === "write") {
     return { ...NO_REPLAY, write: `${replay.entry.index}-${replay.entry.term}`, step };
   }
-  if (replay.type === "request") return { ...NO_REPLAY, request: `${clock(replay.at)}`, step };
+  if (replay.type === "request") {
+    return { ...NO_REPLAY, [replay.found ? "return" : "request"]: `${clock(replay.at)}`, step };
+  }
   const { from, to = from } = replay.span;
   return { ...NO_REPLAY, election: `${clock(to)}`, step };
 }
@@ -105,6 +114,8 @@ export function followReplayLinks(page: LinkedPage, savedQuery = ""): void {
       stopWaiting = watchLinked(page, link);
     } else if (request !== undefined) {
       stopWaiting = watchLinkedRequest(store, Number(request), step);
+    } else if (address.return !== undefined) {
+      stopWaiting = watchLinkedReturn(store, Number(address.return), step);
     }
   };
 
@@ -232,6 +243,26 @@ function watchLinkedRequest(store: AppStore, time: number, step: StepLink | unde
   });
 }
 
+function watchLinkedReturn(store: AppStore, time: number, step: StepLink | undefined) {
+  return whenRead(store, (session) => {
+    const at = findLinkedReturn(session, time, toleranceOf(session));
+    if (at === undefined && session.name.type === "simulation") return false;
+
+    if (at === undefined) {
+      updateAddress(NO_REPLAY);
+    } else if (session.name.type === "recording") {
+      session.playhead?.seek(at);
+    }
+
+    watchReturn(store, at, step);
+    return true;
+  });
+}
+
+function toleranceOf({ exporters }: Session): number {
+  return exporters ? LIVE_TOLERANCE_MS : TOLERANCE_MS;
+}
+
 /** Once the source has been read, calls `open` until it returns true. Returns a way to stop. */
 export function whenRead(store: AppStore, open: (session: Session) => boolean): () => void {
   let name = store.getState().session?.name;
@@ -258,7 +289,7 @@ function findLinked(session: Session, time: number | undefined): Election | unde
   if (time === undefined) return spans[0];
   const until = (at: number): number => linkClock(session)(instant(at)) - time;
   const untilEnd = ({ to }: Election): number => until(to ?? session.liveTime());
-  const tolerance = session.exporters ? LIVE_TOLERANCE_MS : TOLERANCE_MS;
+  const tolerance = toleranceOf(session);
   return spans
     .filter((span) => until(span.from) <= tolerance && untilEnd(span) >= -tolerance)
     .toSorted((a, b) => Math.abs(untilEnd(a)) - Math.abs(untilEnd(b)))[0];

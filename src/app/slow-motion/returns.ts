@@ -1,9 +1,26 @@
-/** Finds the returns of the open source: followers that catch up, and old leaders. */
+/** Finds and opens the returns of the open source: followers that catch up, and old leaders. */
 import { type Instant, firstIndexWhere, instant } from "../../core/base/index.ts";
 import { instantOfRecord } from "../../core/stream/event-log/index.ts";
-import type { Session } from "../store/index.ts";
+import type { StepLink } from "../browser/index.ts";
+import type { AppStore, Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
-import { linkClock } from "./step-links.ts";
+import { slowMotionText } from "./slow-motion.text.ts";
+import { withWrites } from "./slow-motion.ts";
+import { findStep, linkClock } from "./step-links.ts";
+
+/** Replays the return that was completed at this instant. */
+export function watchReturn(store: AppStore, at: Instant | undefined, link?: StepLink): void {
+  withWrites(store, ({ returnReplayOf }) => {
+    const { session, showError, startSlowMotion } = store.getState();
+    const replay = session && at !== undefined ? returnReplayOf(session, at) : undefined;
+    if (replay === undefined) return showError(slowMotionText.returnGone);
+
+    session?.playhead?.pause();
+    const isPlaying = link === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+    const step = link === undefined ? 0 : findStep(replay.steps, link, linkClock(session));
+    startSlowMotion({ replay, step: Math.min(step, replay.steps.length - 1), isPlaying });
+  });
+}
 
 /** When the return was completed that is nearest to a link's `time`. */
 export function findLinkedReturn(

@@ -9,6 +9,7 @@ export const slowMotionText = {
   writeGone: (index: number) =>
     `Entry ${index} can't be replayed: this source doesn't have its messages.`,
   requestGone: "That write can't be replayed: this source doesn't have its messages.",
+  returnGone: "That return can't be replayed: this source doesn't have its messages.",
   place: (step: number, count: number) => `step ${step} of ${count}`,
   steps: "Steps",
   previous: "Previous step",

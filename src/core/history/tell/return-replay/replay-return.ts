@@ -113,7 +113,7 @@ export function replayReturn(found: MemberReturn, source: ReturnSource): ReturnR
       changes: [],
       tallies: [],
       messages: answers ? [replied(answers)] : sends ? [sent(sends)] : [],
-      requests: answers ? [{ ...sent(answers.call), text: "" }] : [],
+      requests: answers ? [sent(answers.call)] : [],
       label,
       headline,
       explanation,
@@ -123,7 +123,8 @@ export function replayReturn(found: MemberReturn, source: ReturnSource): ReturnR
   const occasion = isCatchUp ? `${nameOf(member)} is behind` : "An old leader";
   const title = backAt === undefined ? occasion : `${nameOf(member)} returns`;
   return {
-    type: "return",
+    type: "request",
+    at,
     found,
     title,
     steps,

@@ -2,9 +2,8 @@
 import type { EntryId, MemberReturn } from "../../../stream/replicated-log/index.ts";
 import type { RequestReplay } from "../election-replay/index.ts";
 
-/** A follower that catches up, or an old leader that learns of its successor. */
-export interface ReturnReplay extends Omit<RequestReplay, "type" | "at"> {
-  readonly type: "return";
+/** A follower that catches up, or an old leader. Like a request, it is identified by an instant. */
+export interface ReturnReplay extends RequestReplay {
   readonly found: MemberReturn;
 }
 
@@ -27,6 +26,10 @@ export interface ReturnView {
 }
 
 declare module "../election-replay/replay.ts" {
+  interface RequestReplay {
+    readonly found?: MemberReturn;
+  }
+
   interface WriteView {
     /** Set if the step is one of a member's return, which is only drawn as a write's phase. */
     readonly return?: ReturnView;
