@@ -12,7 +12,8 @@ import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
 import type { ProjectorView } from "../lessons/index.ts";
 import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";
-import { makeMove } from "./moves.ts";
+import { mustChoose } from "./captions/caption-state.ts";
+import { makeMove, undoMove } from "./moves.ts";
 import { closeSide, playground, toggleProgress, toggleSide } from "./playground-state.ts";
 import { stepDecision } from "./rules/rules-state.ts";
 import { inspectMessage } from "./scene/inspect-message.ts";
@@ -41,6 +42,8 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     const { selected } = store.getState();
     const state = simulationOf(store.getState())?.state;
     const isOnStrip = target.matches(".play-strip *");
+    // Playing on would remove a question that the student has yet to answer.
+    if (event.key === " " && mustChoose(store.getState())) return true;
     if (!hasModifier(event) && runTimeKey(event, isOnStrip ? "controls" : "picture", controls)) {
       return true;
     }
@@ -68,6 +71,8 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
       }
     } else if (!canAct || projector.isBlank || state === undefined) {
       return false;
+    } else if (name === "undo") {
+      undoMove(store.getState());
     } else if (name === "more") {
       toggleSide("more");
     } else if (name === "rules") {
