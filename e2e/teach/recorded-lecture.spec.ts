@@ -1,6 +1,8 @@
 /** The recorded lecture: a clicker alone gives it, wherever the page comes from. */
+import { readFile } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
+import { createExporterPage } from "../../src/app/share/page-file.ts";
 import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
@@ -47,11 +49,11 @@ test("a clicker alone leads from the start page through all chapters", async ({ 
   }
 
   expect([...titles]).toEqual(
-    ["A write", "A crash", "A cut", "No majority"].map(
+    ["A write", "A crash", "A cut", "A restart", "A thaw", "No majority", "Looking back"].map(
       (name, index, all) => `Recording, ${index + 1} of ${all.length}: ${name}`,
     ),
   );
-  expect(answers).toEqual(["Yes", "Yes", "G stays", "No"]);
+  expect(answers).toEqual(["Yes", "Yes", "G stays", "Yes", "No", "No", "No"]);
 
   await page.keyboard.press("PageDown");
   await expect(page.getByRole("status").getByText("The lecture ends here.").first()).toBeVisible();
@@ -83,4 +85,15 @@ test("the classroom file offers it, and plays it without a server", async ({ pag
   await offer(page).click();
   await expect(sentence(page)).toContainText(FIRST, READING);
   expect(await click(page)).toContain("We make a folder");
+});
+
+test("a daemon's page doesn't offer it, and says so to a link", async ({ page, plain }) => {
+  const html = await createExporterPage((path) => readFile(`dist/page/${path}`, "utf8"));
+  const body = await html.text();
+  await page.route(/sample=lecture/, (route) => route.fulfill({ contentType: "text/html", body }));
+
+  await plain.visit("?sample=lecture");
+  await expect(page.getByText(slowMotionText.noLecture)).toBeVisible();
+  await expect(page.getByRole("button", { name: slowMotionText.sample.title })).toBeVisible();
+  await expect(offer(page)).toHaveCount(0);
 });

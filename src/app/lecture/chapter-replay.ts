@@ -2,17 +2,25 @@
 import { type Instant, instant } from "../../core/base/index.ts";
 import { PastObserver } from "../../core/history/playhead/index.ts";
 import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import { REACTION_MS } from "../../core/stream/protocol/index.ts";
 import { replayOf, sessionElections } from "../slow-motion/index.ts";
-import { writeReplayOf } from "../slow-motion/writes.ts";
+import { returnReplayOf, writeReplayOf } from "../slow-motion/writes.ts";
 import type { Session } from "../store/index.ts";
+import { replicatedLogOf } from "../store/replicated-log.ts";
 import { CHAPTERS, type Chapter, LAST_SLIDE, type Slide } from "./chapters.ts";
 
 const DAY_MS = 86_400_000;
 
 export function findReplay(session: Session, { time, replay }: Chapter): Replay | undefined {
-  if (replay !== "election") return writeReplayOf(session, replay);
+  if (typeof replay !== "string") return writeReplayOf(session, replay);
 
   const since = instantOf(session, time);
+  if (replay === "return") {
+    const returns = replicatedLogOf(session).returnsUntil(instant(since + REACTION_MS));
+    const first = returns.find(({ at }) => at > since);
+    return first && returnReplayOf(session, first.at);
+  }
+
   const election = sessionElections(session).find(({ to = -Infinity }) => to > since);
   const found = election && replayOf(session, election);
   return found && { ...found, steps: found.folded };

@@ -11,8 +11,8 @@ export interface Chapter {
   /** The time of day, in UTC, just before the operator acts. The first slides show the cluster then. */
   readonly time: string;
   readonly before: readonly Slide[];
-  /** A write, or the first election after `time`. */
-  readonly replay: EntryId | "election";
+  /** A write, or the first election or return after `time`. */
+  readonly replay: EntryId | "election" | "return";
   readonly after?: readonly Slide[];
 }
 
@@ -39,11 +39,29 @@ export const CHAPTERS: readonly Chapter[] = [
     replay: { index: 11, term: 3 },
   },
   {
+    title: "A restart",
+    time: "18:12:28",
+    before: [["We restart a follower that missed a write."]],
+    replay: "return",
+  },
+  {
+    title: "A thaw",
+    time: "18:15:08",
+    before: [["We thaw host-4, a frozen leader.", "The others have replaced it."]],
+    replay: "return",
+  },
+  {
     title: "No majority",
     time: "18:16:40",
     before: [["We kill three followers, and write.", "Later we restart them."]],
     replay: { index: 13, term: 11 },
     after: [["Its mkdir had failed after 20 s.", "A failed write may still commit."]],
+  },
+  {
+    title: "Looking back",
+    time: "18:18:47",
+    before: [["Look back:", "how did host-4 catch up after its restart?"]],
+    replay: "return",
   },
 ];
 

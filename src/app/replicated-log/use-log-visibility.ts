@@ -48,7 +48,7 @@ export function useLogVisibility(view: "graph" | "diagram" | "both") {
 function useLogChoice(): readonly [boolean, (isChosen: boolean) => void] {
   const replayType = useAppStore(({ slowMotion }) => {
     const { type, steps } = slowMotion?.replay ?? {};
-    return steps?.[0]?.write?.return?.phase === "lacks" ? "write" : type;
+    return steps?.some(({ write }) => write?.return?.phase === "lacks") ? "write" : type;
   });
   const [isChosen, setChosen] = useState(false);
   const [inReplay, setInReplay] = useState({ replayType, isChosen: replayType === "write" });

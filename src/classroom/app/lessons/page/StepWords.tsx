@@ -4,16 +4,15 @@ import type { Question } from "../../../core/simulation/index.ts";
 import { STEPPER, readAddress } from "../../../../app/browser/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { lessonText } from "../lessons.text.ts";
-import { type StepInLesson, type StepScreen, figurePartOf, navigationOf } from "../lesson-plans.ts";
+import { type StepInLesson, figurePartOf, navigationOf } from "../lesson-plans.ts";
 import { useLessonProgress } from "../lesson-progress.ts";
 import { PlayButton, TryButton } from "./StepButtons.tsx";
 import { RichText } from "./RichText.tsx";
 import { KEY_POPOVER } from "./StepPicture.tsx";
 import type { OpenStep } from "./use-step.ts";
 
-export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: StepScreen }) {
-  const { found, open, screen } = props;
-  const isProjected = screen === "projector";
+export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: boolean }) {
+  const { found, open, isLow } = props;
   const { plan, planned } = found;
   const { isEmbedded } = readAddress();
   const way = navigationOf(found);
@@ -25,20 +24,12 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: 
   const isAnswered =
     state === "answered" || (state === "finished" && step.prediction !== undefined);
   const isAsked = state === "asking" || isAnswered;
-  const isUnchosen = state === "asking" && chosen === undefined;
   const words = useScrollToTop(`${key} ${isAsked} ${isAnswered}`);
-
-  // It has a place of its own, where no click that was meant to skip ahead can hit it.
-  const showAnswer = state === "asking" && (
-    <Button className="button show-answer" disabled={!isUnchosen} onClick={open.goOn}>
-      {lessonText.onward.asking}
-    </Button>
-  );
 
   return (
     <div className={`lesson-words${isAsked ? " is-asked" : ""}${isAnswered ? " is-answered" : ""}`}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a low screen it scrolls */}
-      <div className="lesson-read" ref={words} tabIndex={screen === "low" ? 0 : undefined}>
+      <div className="lesson-read" ref={words} tabIndex={isLow ? 0 : undefined}>
         <h2>{step.title}</h2>
         {/* Once the question is answered, its explanation replaces the text. */}
         {!isAnswered && (
@@ -62,15 +53,10 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: 
             onChoose={open.choose}
           />
         )}
-        {!isProjected && showAnswer}
         {isAnswered && isRetried && <p className="muted first-counts">{lessonText.firstCounts}</p>}
       </div>
       <footer className="lesson-go">
-        {isProjected && isUnchosen ? (
-          showAnswer
-        ) : (
-          <span className="lesson-count">{lessonText.stepOf(way.number, way.steps.length)}</span>
-        )}
+        <span className="lesson-count">{lessonText.stepOf(way.number, way.steps.length)}</span>
         <Button
           className="button lesson-back"
           aria-label={lessonText.back}
@@ -85,12 +71,11 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: 
         </Button>
         <TryButton found={found} open={open} isShort={!isEmbedded} />
         <Button
-          className={`button lesson-onward${state === "playing" || isUnchosen ? "" : " primary"}`}
+          className={`button lesson-onward${isMain(open, chosen) ? " primary" : ""}`}
           aria-busy={open.isOpening}
-          aria-disabled={isUnchosen}
-          onClick={isUnchosen ? undefined : open.goOn}
+          onClick={open.goOn}
         >
-          {onwardText(found, open)}{" "}
+          {onwardText(found, open, chosen)}{" "}
           <kbd translate="no" aria-hidden="true">
             →
           </kbd>
@@ -111,11 +96,15 @@ function useScrollToTop(content: string) {
   return element;
 }
 
-function onwardText(found: StepInLesson, { state }: OpenStep): string {
+function isMain({ state }: OpenStep, chosen: number | undefined): boolean {
+  return state !== "playing" && !(state === "asking" && chosen === undefined);
+}
+
+function onwardText(found: StepInLesson, { state }: OpenStep, chosen: number | undefined): string {
   const { onward } = lessonText;
   if (state === "playing") return onward.playing;
   if (state === "reading") return onward.next;
-  if (state === "asking") return onward.chosen;
+  if (state === "asking") return chosen === undefined ? onward.asking : onward.chosen;
   const { lecture } = readAddress();
   const next = navigationOf(found).next;
   if (next === undefined) return onward.finish;

@@ -50,8 +50,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
   };
 
   const stepLink = (): string | undefined => {
-    const hasEarlier = script()?.captions.some((each) => each.at === at && each.question);
-    if (!questionOf(draft).ok) setRefusal(text.notShared(at, hasEarlier));
+    if (!questionOf(draft).ok) setRefusal(text.notShared(at));
     return runText && addressOfRun(stepText(runText, at));
   };
 

@@ -11,7 +11,6 @@ import {
   MessageSign,
   PictureLegend,
   ProgressMarks,
-  ServerName,
   TIMER,
   VOTE_LEGEND,
   keepInView,
@@ -158,10 +157,12 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
 
   const headOf = (node: SimulatedNode) => (
     <>
-      <ServerName
-        name={node.name}
-        className={`${node === target ? "chosen" : ""}${node.id === deciding ? " deciding" : ""}`}
-      />
+      <bdi
+        translate="no"
+        className={`server-name${node === target ? " chosen" : ""}${node.id === deciding ? " deciding" : ""}`}
+      >
+        {node.name}
+      </bdi>
       {leader && (
         <span className="marks-before">{marksBefore(first + hidden, node, leader).join("\n")}</span>
       )}

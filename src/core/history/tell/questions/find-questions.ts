@@ -18,7 +18,15 @@ interface Place {
 
 type Rule = (place: Place) => Question | undefined;
 
-const RULES: readonly Rule[] = [askCommit, askEarlierTerm, askConflict, askNewVote, askHigherTerm];
+const RULES: readonly Rule[] = [
+  askCommit,
+  askEarlierTerm,
+  askConflict,
+  askCheck,
+  askOldTerm,
+  askNewVote,
+  askHigherTerm,
+];
 
 /** In the order of the steps. What follows a gap may have causes that the class has not seen. */
 export function findQuestions(replay: Replay): readonly Question[] {
@@ -98,6 +106,40 @@ function askConflict({ index, step, before }: Place): Question | undefined {
 
   const place = { over: index - 1, answeredIn: index };
   return { kind: "conflict", entry, rival, answer: "the committed one", ...place };
+}
+
+/** The cells must decide. On pfsd, two copies of one entry may be drawn with different terms. */
+function askCheck({ index, step, before }: Place): Question | undefined {
+  const { return: { phase, member = "", check } = {}, logs } = before.write ?? {};
+  if (phase !== "checks" || !check || !logs || !step.messages[0]?.isReply) return undefined;
+
+  const [own, leaders] = [member, check.leader].map((uuid) => {
+    const { runs = [], labels = [] } = logs.members.get(uuid) ?? {};
+    const term = termInRuns(runs, check.index);
+    return { term, drawn: termInRuns(labels, check.index) ?? term };
+  });
+  const matches = [own?.term === leaders?.term, own?.drawn === leaders?.drawn];
+  const lastIndex = logs.members.get(member)?.lastIndex ?? Infinity;
+  const isKnown = own?.term !== undefined || lastIndex < check.index;
+  const cellsDecide = isKnown && !matches.includes(!check.isAccepted);
+  if (leaders?.term === undefined || !cellsDecide) return undefined;
+
+  const entry = { index: check.index, term: leaders.term };
+  const place = { over: index - 1, answeredIn: index };
+  return { kind: "check", member, entry, answer: check.isAccepted ? "yes" : "no", ...place };
+}
+
+function askOldTerm({ index, step, before }: Place): Question | undefined {
+  const { source: leader = "", target: member = "" } = before.messages[0] ?? {};
+  const phases = [before, step].map(({ write }) => write?.return?.phase);
+  if (phases[0] !== "claims" || phases[1] !== "refuses") return undefined;
+
+  const term = termAsLeader(before.cluster.nodes.get(leader));
+  const drawnTerm = before.cluster.nodes.get(member)?.raft?.term ?? 0;
+  if (term === undefined || drawnTerm <= term) return undefined;
+
+  const place = { over: index - 1, answeredIn: index };
+  return { kind: "old term", member, leader, term, answer: "no", ...place };
 }
 
 function askNewVote({ replay, index, step, before }: Place): Question | undefined {

@@ -19,7 +19,8 @@ export function wordQuestion(
   replay: Replay,
   nameOf: NameOfUuid,
 ): QuestionWords {
-  const logs = replay.steps[question.answeredIn]?.write?.logs;
+  const step = replay.steps[question.answeredIn];
+  const logs = step?.write?.logs;
   const letter = (entry: EntryId) => logs && letterOf(entry, nameIn(logs, entry));
 
   if (question.kind === "commit") {
@@ -44,6 +45,14 @@ export function wordQuestion(
       asked: `Two ${areWrites ? "writes" : "entries"} at index ${entry.index}. Which stays?`,
       answer: `${areWrites ? kept : `That of term ${rival.term}`} stays.`,
       reason: `${areWrites ? lost : "The other"} is overwritten: it was never committed.`,
+    };
+  }
+
+  if (question.kind === "check" || question.kind === "old term") {
+    return {
+      asked: `Will ${nameOf(question.member)} accept?`,
+      answer: question.answer === "yes" ? "Yes." : "No.",
+      reason: step?.explanation || (step?.headline ?? ""),
     };
   }
 

@@ -26,6 +26,21 @@ type Subject =
       readonly rival: EntryId;
       readonly answer: "the committed one";
     }
+  /** A leader's call asks for this entry of its log. Will the member accept it? */
+  | {
+      readonly kind: "check";
+      readonly member: string;
+      readonly entry: EntryId;
+      readonly answer: "yes" | "no";
+    }
+  /** A leader that has been replaced calls in its old term. Will the member accept it? */
+  | {
+      readonly kind: "old term";
+      readonly member: string;
+      readonly leader: string;
+      readonly term: number;
+      readonly answer: "no";
+    }
   /** These members voted in `term`, which nobody won. May they vote for a later term's candidate? */
   | {
       readonly kind: "new vote";
