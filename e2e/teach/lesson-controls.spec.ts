@@ -72,3 +72,29 @@ test.describe("at 390x664", () => {
     expect(await axeFinds(page)).toEqual([]);
   });
 });
+
+test("on a projector, ↓ and ↑ step, and a clicker's start button leaves nothing", async ({
+  plain,
+}) => {
+  const { page } = plain;
+  await plain.visit("#lesson=election/waiting/question");
+  await expect(page.getByRole("radio")).toHaveCount(3);
+  const question = new URL(page.url()).hash;
+  const place = () => new URL(page.url()).hash;
+
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.press("p");
+  await expect(page).toHaveURL(/\?projector/);
+  expect(place()).toBe(question);
+
+  await page.keyboard.press("ArrowDown");
+  await expect.poll(place).not.toBe(question);
+  const answer = place();
+  await page.keyboard.press("ArrowUp");
+  await expect.poll(place).not.toBe(answer);
+
+  for (const key of ["F5", "Escape"]) await page.keyboard.press(key);
+  await expect(page).toHaveURL(/\?projector/);
+  await page.keyboard.press("Escape");
+  await expect(page).not.toHaveURL(/\?projector/);
+});

@@ -224,16 +224,27 @@ export const OWN_RAFT_KEYS = [
 ] as const satisfies KeyTable;
 
 /**
- * The keys of a lesson, wherever the focus is. Page Up, Page Down, B and "." are included because
- * presentation remotes send them.
+ * The keys that a presentation remote sends, for lessons and clusters alike. They work wherever the
+ * focus is, but ↑ and ↓ only in the projector view.
  */
-export const LESSON_KEYS = [
+export const CLICKER_KEYS = [
   [
     ["→", "Page Down"],
-    "Go on: to the question, its answer, the next step",
-    { ArrowRight: "goOn", PageDown: "goOn" },
+    "Go on to the next step; in projector view also ↓",
+    { ArrowRight: "goOn", ArrowDown: "goOn", PageDown: "goOn" },
   ],
-  [["←", "Page Up"], "Go back the same way", { ArrowLeft: "goBack", PageUp: "goBack" }],
+  [
+    ["←", "Page Up"],
+    "Go back the same way; in projector view also ↑",
+    { ArrowLeft: "goBack", ArrowUp: "goBack", PageUp: "goBack" },
+  ],
+  [["B", "."], "In projector view, blank the screen", { b: "blank", ".": "blank" }],
+  [["F5"], "In projector view, nothing, and neither does an Esc right after it", {}],
+] as const satisfies KeyTable;
+
+/** The keys of a lesson, wherever the focus is. */
+export const LESSON_KEYS = [
+  ...CLICKER_KEYS,
   [
     ["1", "…", "4"],
     "Choose an answer",
@@ -243,31 +254,15 @@ export const LESSON_KEYS = [
   [["R"], "Watch the step again", { r: "replay" }],
   [["L"], "The servers, or their logs", { l: "swap" }],
   [["P"], "Projector view; Esc leaves it", { p: "toggleProjector", Escape: "leaveProjector" }],
-  [["B", "."], "In projector view, blank the screen", { b: "blank", ".": "blank" }],
 ] as const satisfies KeyTable;
 
 /** The keys that step through slow motion, wherever the focus is. */
 export const SLOW_MOTION_KEYS = [
-  [["→", "Page Down"], "The next step", { ArrowRight: "next", PageDown: "next" }],
-  [["←", "Page Up"], "The previous step", { ArrowLeft: "previous", PageUp: "previous" }],
+  CLICKER_KEYS[0],
+  CLICKER_KEYS[1],
   [["Home", "End"], "The first or the last step", { Home: "first", End: "last" }],
   [["Space"], "Play or pause", { " ": "toggle" }],
   [["Esc"], "Leave slow motion", { Escape: "leave" }],
-] as const satisfies KeyTable;
-
-/** The keys of a presentation remote, in the projector view of a cluster, wherever the focus is. */
-export const CLICKER_KEYS = [
-  [
-    ["→", "↓", "Page Down"],
-    "With “Wait for clicker”: the next step, the next election or write, or back to live",
-    { ArrowRight: "goOn", ArrowDown: "goOn", PageDown: "goOn" },
-  ],
-  [
-    ["←", "↑", "Page Up"],
-    "Go back the same way",
-    { ArrowLeft: "goBack", ArrowUp: "goBack", PageUp: "goBack" },
-  ],
-  [["B", "."], "Blank the screen", { b: "blank", ".": "blank" }],
 ] as const satisfies KeyTable;
 
 /** The keys for two recordings side by side. `PLAYBACK_KEYS` work there too. */

@@ -40,7 +40,7 @@ export function StepDock(props: {
   const last = (slowMotion?.replay.steps.length ?? 0) - 1;
 
   useStepKeys(SLOW_MOTION_KEYS, {
-    ...(!clicker && { next: () => move(1), previous: () => move(-1) }),
+    ...(!clicker && { goOn: () => move(1), goBack: () => move(-1) }),
     first: () => actions.showStep(0),
     last: () => actions.showStep(last),
     toggle: actions.toggleSlowMotion,
