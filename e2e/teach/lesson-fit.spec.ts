@@ -86,7 +86,7 @@ test("the cards above the lessons have single line spacing", async ({ page, plai
   await plain.open();
   await page.getByRole("button", { name: "Contents", exact: true }).click();
   const texts = page.locator(".lesson-starts .choice small");
-  await expect(texts).toHaveCount(3);
+  await expect(texts).toHaveCount(4);
   // Each takes at most two lines of 16 px.
   for (const text of await texts.all()) {
     expect((await text.boundingBox())?.height).toBeLessThanOrEqual(32);

@@ -35,7 +35,7 @@ export const slowMotionText = {
   noLecture: "This copy of the page doesn't have the lecture. Run “raftglass serve” for it.",
   lecture: {
     title: "Give a real lecture",
-    text: "Five recorded pfsd daemons, in ten minutes of clicks",
+    text: "Five recorded pfsd daemons, ten minutes",
     source: "a recorded lecture on pfsd",
   },
   partition: {
