@@ -259,7 +259,7 @@ test("names lose what all of them share, and the pointer tells them in full", as
   });
 });
 
-test("the sides of a split move apart, and come back", async ({ page, raftglass, exporter }) => {
+test("a split between neighbours moves nobody", async ({ page, raftglass, exporter }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await raftglass.show(exporter.address);
   await raftglass.idle();
@@ -272,8 +272,28 @@ test("the sides of a split move apart, and come back", async ({ page, raftglass,
   await expect(raftglass.summary).toContainText(
     "The cluster has split: node-1 and node-5 get no messages from the others.",
   );
-  const gap = async () =>
-    (await raftglass.placeOf(node(4).uuid)).x - (await raftglass.placeOf(FIRST)).x;
+  await raftglass.idle();
+  expect(await raftglass.places(UUIDS)).toEqual(before);
+});
+
+test("the sides of a split that no line can part move apart, and come back", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await raftglass.show(exporter.address);
+  await raftglass.idle();
+  const before = await raftglass.places(UUIDS);
+  const beat = (from: number, to: number) => event(node(from).uuid, node(to).uuid, "heartbeat");
+  for (let round = 0; round < 6; round++) {
+    exporter.send(later(1_000), beat(1, 3), beat(2, 4), beat(2, 5));
+  }
+
+  await expect(raftglass.summary).toContainText(
+    "The cluster has split: node-1 and node-3 get no messages from the others.",
+  );
+  const gap = async () => (await raftglass.placeOf(FIRST)).x - (await raftglass.placeOf(SECOND)).x;
   await expect.poll(gap).toBeGreaterThan(250);
   exporter.send(...heartbeats());
   await expect.poll(() => raftglass.places(UUIDS)).toEqual(before);

@@ -49,7 +49,10 @@ export interface LogPicture<Row> {
 
 const NAME_LETTERS = 12;
 
-/** Describes the members for the rows, sorted by name and, during a split, grouped by side. */
+/**
+ * Describes the members for the rows, sorted by name. They keep that order during a split, unless that
+ * takes more cuts than there are sides. Then they are grouped by side.
+ */
 export function orderedMembers(
   uuids: readonly string[],
   context: LogContext,
@@ -74,13 +77,15 @@ export function orderedMembers(
         side: side === -1 ? sides.length : side,
       };
     })
-    .toSorted(
-      (a, b) =>
-        a.side - b.side || compareNames(nodeLabel(cluster, a.uuid), nodeLabel(cluster, b.uuid)),
-    );
+    .toSorted((a, b) => compareNames(nodeLabel(cluster, a.uuid), nodeLabel(cluster, b.uuid)));
 
-  return members.map((member, at) => ({
-    ...member,
-    isAfterCut: at > 0 && member.side < sides.length && member.side !== members[at - 1]?.side,
-  }));
+  const withCuts = (rows: typeof members): readonly RowMember[] =>
+    rows.map((member, at) => {
+      const above = rows.slice(0, at).findLast(({ side }) => side < sides.length) ?? member;
+      return { ...member, isAfterCut: member.side < sides.length && member.side !== above.side };
+    });
+
+  const kept = withCuts(members);
+  const isInPieces = kept.filter(({ isAfterCut }) => isAfterCut).length > sides.length;
+  return isInPieces ? withCuts(members.toSorted((a, b) => a.side - b.side)) : kept;
 }

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { distance } from "../../core/base/index.ts";
+import { offsetAcross } from "../../core/picture/scene/divided-paths.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { createLayout } from "../../core/picture/layout/index.ts";
 import { startLiveApp } from "../../../tests/support/app/app-fixture.ts";
@@ -123,7 +124,9 @@ it("shows a split with its captions, and messages that are lost at the line", ()
 
   const crossing = scene.arrows.flatMap(({ from, to, state, curve }) => {
     const line = scene.divide?.lineBetween(from, to);
-    return line === undefined ? [] : `${state} ${Math.round(pointOn(curve, LOST_AT).x - line)}`;
+    return line === undefined
+      ? []
+      : `${state} ${Math.round(offsetAcross(scene, pointOn(curve, LOST_AT)) - line)}`;
   });
 
   expect(new Set(crossing)).toEqual(new Set(["lost -20", "lost 20"]));

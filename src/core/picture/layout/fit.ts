@@ -36,7 +36,7 @@ const FOR_ARROWS = { share: 0.21, radius: 18 };
  * In a split, nodes shrink by this factor, since each side has only a part of the stage for its
  * arrows.
  */
-const IN_SPLIT = 0.82;
+export const IN_SPLIT = 0.82;
 const SMALLEST_RADIUS = 4;
 const MAX_DISTORTION = 1.5;
 const FLAT = 2;

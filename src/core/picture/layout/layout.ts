@@ -6,6 +6,7 @@
 import { type NodePosition, type Point, type Size, assert } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import { type NodePair, type Plan, Planner, type LayoutSides } from "./plan.ts";
+import type { CutLine } from "./ring-cut.ts";
 import type { NameSide, Orbit, NodePlace, LayoutBounds } from "./bounds.ts";
 import { Drag, FRAME_MS } from "./forces.ts";
 import { memberLinks } from "./member-links.ts";
@@ -51,6 +52,8 @@ class GlidingLayout {
   nameSides: readonly (NameSide | undefined)[] = [];
   /** The x of each line between the sides of a split, from the left. */
   dividers: readonly number[] = [];
+  /** The line between the two sides of a split, in place of `dividers`, if the nodes stay put. */
+  cut: CutLine | undefined;
   /** The rings on which the nodes of a large cluster lie. */
   orbits: readonly Orbit[] = [];
   /** Whether labels go beside their nodes. On a narrow stage they go above or below. */
@@ -318,6 +321,7 @@ class GlidingLayout {
     this.nameSides = this.uuids.map((uuid) => places.get(uuid)?.nameSide);
     this.orbits = plan.orbits;
     this.dividers = plan.dividers;
+    this.cut = plan.cut;
     this.hasNamesBeside = plan.hasNamesBeside;
     this.#updateArrays();
   }

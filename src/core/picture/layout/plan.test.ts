@@ -12,6 +12,7 @@ import {
   stateOf,
 } from "../../../../tests/support/core/layout-fixture.ts";
 import { type Layout, createLayout } from "./layout.ts";
+import { offsetAlong } from "./ring-cut.ts";
 
 const STAGES = [
   { width: 390, height: 345 },
@@ -28,9 +29,11 @@ function closest(layout: Layout): number {
   );
 }
 
-/** Counted from the left, by the dividing lines. */
+/** Counted by the dividing lines: from the left, or from the smaller side of a cut through the ring. */
 const sideOf = (layout: Layout, uuid: string): number =>
-  layout.dividers.filter((x) => x < at(layout, uuid).x).length;
+  layout.cut
+    ? Number(offsetAlong(layout.cut.normal, at(layout, uuid)) > layout.cut.offset)
+    : layout.dividers.filter((x) => x < at(layout, uuid).x).length;
 
 it.each([230, 255, 345])("voters and learners stay apart on a stage %i high", (height) => {
   const voters = stateOf(names(15)).nodes;

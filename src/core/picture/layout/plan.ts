@@ -1,8 +1,9 @@
 /** Computes the nodes' target positions, in pixels from the centre of the stage. */
 import { type Point, type Size, clamp, distance } from "../../base/index.ts";
-import { fitShape } from "./fit.ts";
+import { IN_SPLIT, fitShape } from "./fit.ts";
 import { type Body, COLLISION, type Drag, type NamedBody, settle } from "./forces.ts";
 import type { Orbit, NodePlace } from "./bounds.ts";
+import { type CutLine, findRingCut, offsetAlong } from "./ring-cut.ts";
 import { RingSlots, byName } from "./ring-slots.ts";
 import { type Shape, CIRCLE_LIMIT, shapeOf } from "./shape.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
@@ -11,6 +12,8 @@ import type { Cluster } from "../../stream/cluster/index.ts";
 export type NodePair = readonly [string, string];
 /** Pinned positions by uuid, oldest first. */
 type Pins = ReadonlyMap<string, Point>;
+/** The nodes on each side of a split, by their indexes. */
+type Groups = readonly (readonly number[])[];
 type Places = ReadonlyMap<string, NodePlace>;
 
 export interface Plan {
@@ -20,6 +23,8 @@ export interface Plan {
   readonly hasNamesBeside: boolean;
   /** The x of each line between two sides, from the left. */
   readonly dividers: readonly number[];
+  /** The line between two sides whose nodes keep their places on the ring. */
+  readonly cut?: CutLine | undefined;
   /**
    * Returns where the nodes come to rest with these pins. During a drag, it returns where they are
    * one frame later.
@@ -40,10 +45,11 @@ const COLLISION_LIMIT = 500;
 
 /**
  * Plans a small cluster, by fitting its shape to the stage. `uuids` are in the order of the shape's
- * nodes.
+ * nodes. `apart` are two sides, the smaller first, between which a cut through the ring is sought.
  */
-function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
-  const { scale, shift, radius, hasNamesBeside, nameSides } = fitShape(shape, size);
+function planShape(uuids: readonly string[], shape: Shape, size: Size, apart?: Groups): Plan {
+  const { scale, shift, radius: usual, hasNamesBeside, nameSides } = fitShape(shape, size);
+  const radius = apart ? Math.round(IN_SPLIT * usual) : usual;
   const toPixels = ({ x, y }: Point) => ({ x: x * scale.x + shift.x, y: y * scale.y + shift.y });
   const toUnits = ({ x, y }: Point) => ({ x: (x - shift.x) / scale.x, y: (y - shift.y) / scale.y });
 
@@ -61,9 +67,25 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
     (_, side) => (Math.max(...xsOf(side)) + Math.min(...xsOf(side + 1))) / 2,
   );
 
+  const cut =
+    apart &&
+    findRingCut(
+      nodes.map(({ place }) => place),
+      apart,
+    );
+
   // Keeps a point on its side of a split. A node dragged across the line would seem to belong to
   // the other side.
-  const onSide = ({ x, y }: Point, side = 0): Point => {
+  const onSide = ({ x, y }: Point, node: (typeof nodes)[number] | undefined): Point => {
+    if (cut && node) {
+      const { normal, offset } = cut;
+      const sign = Math.sign(offsetAlong(normal, node.place) - offset);
+      const inside = sign * (offsetAlong(normal, { x, y }) - offset);
+      const push = sign * Math.max(0, COLLISION * radius - inside);
+      return { x: x + push * normal.x, y: y + push * normal.y };
+    }
+
+    const side = node?.side ?? 0;
     const left = dividers[side - 1] ?? -Infinity;
     const right = dividers[side] ?? Infinity;
     return { x: clamp(x, left + COLLISION * radius, right - COLLISION * radius), y };
@@ -79,7 +101,7 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
     });
 
     const held = new Map(
-      [...pins].map(([uuid, at]) => [uuid, onSide(at, nodes[uuids.indexOf(uuid)]?.side)]),
+      [...pins].map(([uuid, at]) => [uuid, onSide(at, nodes[uuids.indexOf(uuid)])]),
     );
     const bodies = pinned(nodes, new Map([...held].map(([uuid, at]) => [uuid, toUnits(at)])));
     const settled =
@@ -88,17 +110,17 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
 
     return new Map(
       nodes.map((node, i) => {
-        const { uuid, place, side } = node;
+        const { uuid, place } = node;
         const at = settled[i] ?? node;
         const moved =
-          !drag && distance(at, node) < LEAST_SHIFT ? place : onSide(toPixels(at), side);
+          !drag && distance(at, node) < LEAST_SHIFT ? place : onSide(toPixels(at), node);
         return [uuid, { ...place, ...(bodies[i]?.isFixed ? held.get(uuid) : moved) }];
       }),
     );
   };
 
   const places = new Map(nodes.map(({ uuid, place }) => [uuid, place]));
-  return { places, orbits: [], hasNamesBeside, dividers, placesWith, toUnits, toPixels };
+  return { places, orbits: [], hasNamesBeside, dividers, cut, placesWith, toUnits, toPixels };
 }
 
 /**
@@ -190,7 +212,9 @@ export class Planner {
    * The shape of a small cluster, with a key for the members and sides that it was made for.
    * Undefined for a large cluster.
    */
-  #small: { readonly key: string; readonly shape: Shape } | undefined;
+  #small:
+    | { readonly key: string; readonly shape: Shape; readonly ring: Shape; readonly groups: Groups }
+    | undefined;
 
   copy(): Planner {
     const copy = new Planner();
@@ -228,13 +252,19 @@ export class Planner {
     const key = JSON.stringify([uuids, groups]);
     if (key === this.#small?.key) return false;
 
-    this.#small = { key, shape: shapeOf(uuids.length, groups) };
+    const shape = shapeOf(uuids.length, groups);
+    const ring = groups.length === 2 ? shapeOf(uuids.length, []) : shape;
+    this.#small = { key, shape, ring, groups: groups.toSorted((a, b) => a.length - b.length) };
     return true;
   }
 
   planIn(size: Size): Plan {
-    return this.#small === undefined
-      ? planRings(this.slots, size)
-      : planShape([...this.#order.keys()], this.#small.shape, size);
+    if (this.#small === undefined) return planRings(this.slots, size);
+    const { shape, ring, groups } = this.#small;
+    const uuids = [...this.#order.keys()];
+
+    // The nodes stay where they were if a cut fits between the sides.
+    const kept = ring === shape ? undefined : planShape(uuids, ring, size, groups);
+    return kept?.cut ? kept : planShape(uuids, shape, size);
   }
 }

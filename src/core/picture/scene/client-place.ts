@@ -3,6 +3,7 @@ import { type Point, type Size, clamp } from "../../base/index.ts";
 import { Board, type Curve, type Plate, boxAround, touches } from "../arrows/index.ts";
 import type { Box, Layout } from "../layout/index.ts";
 import { straightLink } from "./compose-links.ts";
+import { offsetAcross } from "./divided-paths.ts";
 import type { Scene } from "./scene.ts";
 
 export interface ClientPlace<Form> extends Point {
@@ -71,10 +72,12 @@ export function placeClient(
   const middle = { x: nodes.x[node] ?? 0, y: nodes.y[node] ?? 0 };
   const radius = nodes.reach[node] ?? 0;
 
-  const isAcross = ({ left, right }: Box): boolean =>
-    divide?.curves.some(
-      ({ x }) => Math.min(left, middle.x) < x && x < Math.max(right, middle.x),
-    ) === true;
+  const isAcross = ({ left, top, right, bottom }: Box): boolean => {
+    const corners = [left, right].flatMap((x) => [top, bottom].map((y) => ({ x, y })));
+    const offsets = [middle, ...corners].map((point) => offsetAcross(scene, point));
+    const lines = divide?.curves.map((line) => offsetAcross(scene, line)) ?? [];
+    return lines.some((line) => Math.min(...offsets) < line && line < Math.max(...offsets));
+  };
 
   const isFree = (plate: Plate, at: Point): boolean =>
     !isAcross(boxAround(plate, at, GAP)) && board.isFree(plate, at, []);

@@ -1,17 +1,18 @@
 /**
- * Composes the picture of a network split: the vertical lines between its sides, a caption above
- * each side, and one below that describes the cut.
+ * Composes the picture of a network split: the lines between its sides, a caption for each side,
+ * and one that describes the cut. The lines are vertical, unless the nodes have kept their ring.
  */
 import { type Instant, type Point, type Size, clamp } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
 import { type Split, cutText } from "../../stream/splits/index.ts";
-import { type PlacedPlate, boxAround } from "../arrows/index.ts";
+import { type PlacedPlate, boxAround, pointOn } from "../arrows/index.ts";
 import { detailSizeOf, nameSizeFor, textWidth } from "../labels/index.ts";
-import type { Box, Layout } from "../layout/index.ts";
+import { type Box, type Layout, offsetAlong } from "../layout/index.ts";
 import type { TextLook } from "../pen/pen.ts";
 import { PALETTES } from "../theme/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
 import type { Divide, Scene } from "./scene.ts";
+import { captionPlacer, cutThrough, middleOf } from "./slanted-cut.ts";
 
 interface DivideInput {
   readonly split?: Split | undefined;
@@ -38,17 +39,34 @@ const LINE_HEIGHT = 1.25;
  */
 export function composeDivide(scene: Scene, picture: DivideInput): Divide | undefined {
   const { split, layout, camera, size, at, cluster } = picture;
-  if (split === undefined || layout.dividers.length === 0) return undefined;
+  const { cut: slanted, dividers } = layout;
+  if (split === undefined || (slanted === undefined && dividers.length === 0)) return undefined;
 
-  const lines = layout.dividers.map((x) => Math.round(toScreen(camera, size, { x, y: 0 }).x));
-  const columnOf = layout.uuids.map(
-    (_, i) => lines.filter((x) => x < (scene.nodes.x[i] ?? 0)).length,
-  );
+  const normal = slanted?.normal ?? { x: 1, y: 0 };
+  const lines = (slanted ? [slanted.offset] : dividers).map((offset) => {
+    const point = toScreen(camera, size, { x: offset * normal.x, y: offset * normal.y });
+    return Math.round(offsetAlong(normal, point));
+  });
+  const columnAt = (point: Point): number =>
+    lines.filter((line) => line < offsetAlong(normal, point)).length;
+  const centreOf = (i: number): Point => ({ x: scene.nodes.x[i] ?? 0, y: scene.nodes.y[i] ?? 0 });
+  const columnOf = layout.uuids.map((_, i) => columnAt(centreOf(i)));
   const sideOf = layout.uuids.map((uuid) =>
     split.sides.find((side) => side.members.includes(uuid)),
   );
-  const columns = Array.from({ length: lines.length + 1 }, (_, n) => sideOf[columnOf.indexOf(n)]);
-  if (sideOf.some((side, i) => columns.indexOf(side) !== columnOf[i])) return undefined;
+
+  // On a ring, the members that are on no side stand among the others.
+  const columns = Array.from({ length: lines.length + 1 }, (_, n) =>
+    sideOf.find((side, i) => side && columnOf[i] === n),
+  );
+  const isAstray = (side: (typeof sideOf)[number], i: number): boolean =>
+    (side ?? !slanted) !== false && columns.indexOf(side) !== columnOf[i];
+  if (sideOf.some(isAstray)) return undefined;
+
+  const through = slanted && cutThrough(scene, layout, { normal, offset: lines[0] ?? 0 });
+  const place = through && captionPlacer(scene, layout, through);
+  const ends = through ? [pointOn(through, 0), pointOn(through, 1)] : [];
+  const [upper = centreOf(0), lower = centreOf(0)] = ends.toSorted((a, b) => a.y - b.y);
 
   const { ink, muted, border, ...palette } = PALETTES[scene.theme];
   const alarm = scene.greyed ? muted : palette.alarm;
@@ -68,6 +86,18 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
         ]
       : [[areDown ? "down" : "side unknown", { size: small, color: muted }]];
 
+    if (place) {
+      const plate = caption(texts, upper, "middle", size.width);
+      const isOnSide = ({ left, top, right, bottom }: Box): boolean =>
+        columnAt({ x: (left + right) / 2, y: (top + bottom) / 2 }) === n;
+
+      // It stands behind its side, as seen from the cut.
+      const { x, y } = middleOf(sideOf.flatMap((each, i) => (each === side ? centreOf(i) : [])));
+      const way = (2 * n - 1) * 4 * large;
+      const behind = { x: x + way * normal.x, y: y + way * normal.y };
+      return movedTo(plate, place(plate, behind, isOnSide));
+    }
+
     const left = lines[n - 1] ?? 0;
     const right = lines[n] ?? size.width;
     const anchor = lines.length > 1 ? "middle" : n === 0 ? "end" : "start";
@@ -84,16 +114,18 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
   const bottom = size.height - MARGIN - small * LINE_HEIGHT;
   const look = { size: small, weight: 700, color: alarm };
 
-  const captions = [
-    ...heads,
-    caption([[text, look]], { x: middle, y: bottom }, "middle", size.width),
-  ];
+  const below = caption([[text, look]], { x: middle, y: bottom }, "middle", size.width);
+  // The caption keeps its spot while the age grows.
+  const widest = { ...below, width: textWidth(text.replace(/\d+/g, "00"), small, true) };
+  const captions = [...heads, place ? movedTo(below, place(widest, lower)) : below];
 
   return {
     since: split.since,
     captions,
-    curves: lines.map((x) => ({ x, y: 0, spanX: 0, spanY: bottom, bow: 0, isLoop: false })),
-    boxes: [...captions.map(({ box }) => box), ...wallsAt(lines, size)],
+    curves: through
+      ? [through]
+      : lines.map((x) => ({ x, y: 0, spanX: 0, spanY: bottom, bow: 0, isLoop: false })),
+    boxes: [...captions.map(({ box }) => box), ...(through ? [] : wallsAt(lines, size))],
     nextAt:
       text === cutText(split, undefined) ? Infinity : at + 1_000 - ((at - split.since) % 1_000),
     isOnASide: (node) => sideOf[node] !== undefined,
@@ -105,6 +137,7 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
     },
     paintLines(strokes) {
       const cut = { name: "cut", stroke: alarm, width: 3, dash: [10, 7] } as const;
+      if (through) return strokes.line([upper.x, upper.y, lower.x, lower.y], cut);
       for (const x of lines) {
         strokes.line(
           [x, MARGIN, x, bottom - MARGIN],
@@ -113,6 +146,11 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
       }
     },
   };
+}
+
+function movedTo(plate: PlacedPlate, { x, y }: Point): PlacedPlate {
+  const at = { x: Math.round(x), y: Math.round(y) };
+  return { ...plate, ...at, box: boxAround(plate, at, 1) };
 }
 
 function wallsAt(lines: readonly number[], { width, height }: Size): readonly Box[] {

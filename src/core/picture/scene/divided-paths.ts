@@ -5,6 +5,7 @@
 import { type Point, clamp, distance } from "../../base/index.ts";
 import type { Edges } from "../../stream/event-log/index.ts";
 import { type Curve, LOST_AT, pointOn, touches } from "../arrows/index.ts";
+import { offsetAlong } from "../layout/index.ts";
 import { packetSize } from "./compose-packets.ts";
 import { type PacketPaths, curveOf, updatePacketPaths } from "./packet-paths.ts";
 import type { Divide, Scene } from "./scene.ts";
@@ -68,7 +69,7 @@ export function endAtDividers(routes: readonly Route[], scene: Scene): readonly 
     const x = scene.divide?.lineBetween(route.from, route.to);
     if (x === undefined) return route.curve;
 
-    const direct = stopAtDivider(route.curve, x, route.isLost);
+    const direct = stopAtDivider(route.curve, x, route.isLost, scene);
     const isClear = !passesOverMember(direct, route.from, scene) && !endsNear(direct, ends);
     const curve = isClear ? direct : (clearWay(route, x, ends, scene) ?? direct);
     ends.push(pointOn(curve, 1));
@@ -94,11 +95,16 @@ function clearWay(
   const { divide, nodes, labels } = scene;
   const sender = { x: nodes.x[from] ?? 0, y: nodes.y[from] ?? 0 };
   const texts = [...labels, ...(divide?.captions ?? [])];
-  const naturalEnd = pointOn(stopAtDivider(curve, x, isLost), 1);
+  const naturalEnd = pointOn(stopAtDivider(curve, x, isLost, scene), 1);
   let best: Curve | undefined;
   let leastCost = Infinity;
-  for (let y = AIM_STEP; y < (divide?.curves[0]?.spanY ?? 0); y += AIM_STEP) {
-    const aimed = stopAtDivider(aimAt(curve, sender, { x, y }), x, isLost);
+  const line = divide?.curves.find((each) => Math.abs(offsetAcross(scene, each) - x) < 1);
+  if (line === undefined) return undefined;
+
+  const length = Math.hypot(line.spanX, line.spanY);
+  for (let way = AIM_STEP; way < length; way += AIM_STEP) {
+    const aim = pointOn(line, way / length);
+    const aimed = stopAtDivider(aimAt(curve, sender, aim), x, isLost, scene);
     let cost = distance(pointOn(aimed, 1), naturalEnd);
     if (cost >= leastCost || passesOverMember(aimed, from, scene)) continue;
     if (texts.some(({ box }) => touches(aimed, box, 0))) cost += COST.name;
@@ -135,9 +141,16 @@ function passesOverMember(curve: Curve, from: number, { nodes }: Scene): boolean
  * Scales a curve so that it stops short of the dividing line at `x`. If `isLost`, the point where
  * its message is lost stops there; otherwise its end does.
  */
-function stopAtDivider(curve: Curve, x: number, isLost: boolean): Curve {
-  const way = Math.abs(x - curve.x);
-  const reach = Math.abs(pointOn(curve, isLost ? LOST_AT : 1).x - curve.x) || 1;
+function stopAtDivider(curve: Curve, x: number, isLost: boolean, scene: Scene): Curve {
+  const start = offsetAcross(scene, curve);
+  const way = Math.abs(x - start);
+  const reach = Math.abs(offsetAcross(scene, pointOn(curve, isLost ? LOST_AT : 1)) - start) || 1;
   const by = Math.max(way / 2, way - BEFORE_LINE) / reach;
   return { ...curve, spanX: curve.spanX * by, spanY: curve.spanY * by };
+}
+
+/** A point's place across the dividing lines, as `lineBetween` gives theirs: x, if they are vertical. */
+export function offsetAcross({ divide }: Scene, point: Point): number {
+  const { spanX = 0, spanY = 1 } = divide?.curves[0] ?? {};
+  return offsetAlong({ x: spanY, y: -spanX }, point) / Math.hypot(spanX, spanY);
 }
