@@ -154,6 +154,8 @@ test("on a phone a long headline does not make the header grow", async ({
 
   exporter.greeting = [state(...leaders, node(3, "follower"))];
   await raftglass.open(exporter.address);
+  await expect(raftglass.health).toContainText(/Leader not confirmed|Two leaders/);
+  exporter.send(later(5_000));
   await expect(raftglass.health).toContainText("Two leaders");
   exporter.send(KEEP_ALIVE, later(7_000));
   await expect(raftglass.health).toContainText("Last known");

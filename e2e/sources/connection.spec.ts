@@ -36,10 +36,10 @@ test("live, quiet, then silent: the picture is greyed when it may be dead", asyn
 
   // The Export API promises no message while nothing changes.
   await clock.pass(40_000);
-  await expect(raftglass.summary).toContainText(/Connected\. No change for 4\d s/);
+  await expect(raftglass.summary).toContainText(/Connected\. Roles as of 4\d s ago/);
   await expect(raftglass.badge).toHaveText("live");
   exporter.send(KEEP_ALIVE);
-  await expect(raftglass.summary).not.toContainText("No change");
+  await expect(raftglass.summary).not.toContainText("Roles as of");
 
   await clock.pass(8_000);
   await expect(raftglass.badge).toHaveText("quiet");

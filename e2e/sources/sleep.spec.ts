@@ -59,7 +59,7 @@ for (const stepMs of [2_000, 20_000, -HALF_AN_HOUR]) {
     await clock.shiftDate(stepMs);
     await clock.pass(120_000);
 
-    await expect(raftglass.summary).toContainText("Connected. No change for 2 min.");
-    await expect(raftglass.pill).toContainText("Live");
+    await expect(raftglass.summary).toContainText("Connected. Roles as of 2 min ago.");
+    await expect(raftglass.pill).toContainText("Connected");
   });
 }

@@ -1,6 +1,7 @@
 /** The stream as the relay stores it: the newest frames by number, and the current state. */
 import { START, instant, requireValue } from "../../src/core/base/index.ts";
 import {
+  type KnownNodes,
   type ClusterDraft,
   EMPTY_CLUSTER,
   apply,
@@ -111,13 +112,24 @@ export class RelayFeed {
 
   /** The current state as the text of a `state` message. */
   state(now: number): string {
-    if (this.#state !== undefined && now <= this.#state.goodUntil) return this.#state.text;
+    if (this.#state === undefined || now > this.#state.goodUntil) {
+      this.#state = this.#snapshot(this.#cluster, now);
+    }
+    return this.#state.text;
+  }
+
+  /** The same for a viewer that has missed frames, which a `state` alone would not tell it. */
+  stateAfterGap(now: number): string {
+    const origin = { ...this.#cluster.origin, afterGap: true } as const;
+    return this.#snapshot({ ...this.#cluster, origin }, now).text;
+  }
+
+  #snapshot(cluster: KnownNodes, now: number): { text: string; goodUntil: number } {
     const carried = carriedProblems(this.#problems, instant(now), { since: now - ENDED_MS });
     const problems = [...this.#withdrawn.map((id) => ({ id })), ...(carried.problems ?? [])];
     const dated = problems.length > 0 && { ts: now + this.#problems.clockStart, problems };
-    const text = snapshotFrame(this.#cluster, undefined, dated || {});
-    this.#state = { text, goodUntil: dated ? now + DATED_STATE_MS : Infinity };
-    return text;
+    const text = snapshotFrame(cluster, undefined, dated || {});
+    return { text, goodUntil: dated ? now + DATED_STATE_MS : Infinity };
   }
 
   #addProblems(message: Message, at: number): void {

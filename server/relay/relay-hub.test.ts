@@ -72,6 +72,8 @@ describe("a viewer that takes nothing", () => {
     const { relay } = JSON.parse(slow.texts.at(-1) ?? "") as { relay: { dropped: number } };
     expect(relay.dropped).toBe(200 - received);
     expect(hub.counts.dropped).toBe(relay.dropped);
+    expect(slow.texts.at(-1)).toContain('"origin":{"afterGap":true}');
+    expect([slow.texts[0], ...quick.texts].join()).not.toContain("afterGap");
     hub.addFrame(event("after"));
     expect(slow.texts.at(-1)).toContain("after");
 

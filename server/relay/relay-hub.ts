@@ -376,7 +376,7 @@ class Subscriber {
 
   #sendState(why: StateReason, dropped: number, now: number): void {
     this.#stateReason = undefined;
-    const text = this.#feed.state(now);
+    const text = why === "slow" ? this.#feed.stateAfterGap(now) : this.#feed.state(now);
     const exporter = this.#feed.exporter();
     const packet = { ...this.#feed.position(), why, dropped, text, exporter };
     this.viewer.send(this.format.state(packet));

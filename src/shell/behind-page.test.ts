@@ -1,5 +1,22 @@
 /** A page that reads an exporter without `ts` late says so, and so do the data that it exports. */
 import { describe, expect, it } from "vitest";
+import { shownIn } from "../../tests/support/app/exporter-runs.ts";
+import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { verdictAt } from "../../tests/support/verdicts.ts";
+import {
+  type RecordedLine,
+  createTap,
+  liveKeyframe,
+  openingLines,
+} from "../app/capture/recorded-line.ts";
+import {
+  LINE,
+  createLineWriter,
+  headerLine,
+  readDelay,
+  readRecording,
+} from "../core/stream/recording/index.ts";
+import { shareRecording } from "../core/stream/sharing/index.ts";
 import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
 import { cardSentence } from "../app/incidents/cards/incident-cards.ts";
 import { incidentExportOf } from "../app/share/session-report.ts";
@@ -20,10 +37,9 @@ interface ExportedFigures {
 function watch(hasTimestamps = false) {
   const watched = watchExporter({ hasTimestamps });
   const { environment, session, send, cards } = watched;
-  const remarks: string[] = [];
   const ignore = (): void => {};
-  const onRemark = (_: number, sentence: string): void => void remarks.push(sentence);
-  session().setTap({ onFrame: ignore, onRefusal: ignore, onStatus: ignore, onRemark });
+  const lines: RecordedLine[] = openingLines(liveKeyframe(session()), undefined);
+  session().setTap(createTap((line) => lines.push(line), ignore, undefined));
   watched.beat(20);
 
   const write = (ms: number): void => {
@@ -46,7 +62,23 @@ function watch(hasTimestamps = false) {
       sentence: cardSentence(session(), card, (uuid) => uuid.replace("id-", "")),
     }));
 
-  return { ...watched, remarks, write, exported, told };
+  const delays = () => lines.filter(({ kind }) => kind === LINE.delay).map(({ text }) => text);
+  const recording = () => {
+    const writeLine = createLineWriter();
+    return headerLine({}) + lines.map(({ at, kind, text }) => writeLine(at, kind, text)).join("");
+  };
+
+  return { ...watched, delays, recording, write, exported, told };
+}
+
+/** The cards of a page that opens this recording. */
+function replayedCards(recording: string) {
+  const page = fakePage(undefined, 65_536);
+  for (const entry of readRecording(recording)) {
+    if (entry.type === "frame") page.advance(entry.at, entry.text);
+    if (entry.type === "delay") page.inbox.onDelay(readDelay(entry.text, entry.at)!);
+  }
+  return shownIn(page).cards.map(({ text }) => text);
 }
 
 describe("a page that reads more slowly than frames come", () => {
@@ -66,7 +98,7 @@ describe("a page that reads more slowly than frames come", () => {
   }
 
   it("says so after 5 s, until it has caught up", () => {
-    const { environment, write, seen, remarks } = watch();
+    const { environment, write, seen, delays } = watch();
     environment.overloadedSince = environment.time;
     write(4_500);
     expect(seen().pill).toBe("Live");
@@ -81,7 +113,7 @@ describe("a page that reads more slowly than frames come", () => {
     expect(seen()).toMatchObject({ pill: "Live", headline: "a leads" });
 
     write(100);
-    expect(remarks).toEqual(["This page has been behind for 5 s", "This page was behind for 8 s"]);
+    expect(delays()).toEqual([expect.stringMatching(/^behind 5\d{3}$/), "caught-up 8000"]);
   });
 
   it("is live while the messages' own times say that it is", () => {
@@ -120,6 +152,30 @@ describe("a page that reads more slowly than frames come", () => {
     expect(summaryOf(sessionHistory(session()), session().liveTime()).ledPart).toBeUndefined();
   });
 
+  it("gives no length while it is still behind, and doesn't call that no connection", () => {
+    const { environment, write, change, seen, told, exported } = watch();
+    environment.overloadedSince = environment.time;
+    write(8_000);
+    change("a", "inactive");
+    write(60_000);
+
+    expect(seen().headline).toBe("Last known: no leader");
+    expect(told().map(({ title }) => title)).toEqual(["No leader"]);
+    expect(exported().lines.join()).toContain("Page behind for");
+    expect(exported().lines.join()).not.toContain("No connection");
+  });
+
+  it("keeps that doubt in its recording, also when that is shared", () => {
+    const { environment, write, recording } = fallBehind(8_000, 10_000);
+    environment.overloadedSince = undefined;
+    write(10_000);
+
+    for (const text of [recording(), [...shareRecording([recording()], false)].join("")]) {
+      expect(replayedCards(text)).toEqual([expect.stringMatching(/^No leader: .*page was behind/)]);
+      expect(verdictAt(text)!.report.problems[0]!.sentence).toContain("or earlier");
+    }
+  });
+
   it("exports a gap that lasts, while it is still behind", () => {
     const { write, exported } = fallBehind(8_000, 10_000);
     write(2_000);
@@ -145,7 +201,7 @@ describe("a page that reads more slowly than frames come", () => {
 });
 
 it("exports a stall as a gap, and no length for the outage in it", () => {
-  const { environment, change, write, exported, remarks } = watch();
+  const { environment, change, write, exported, delays, recording } = watch();
   environment.time += 32_000;
   for (const [name, state] of [
     ["a", "inactive"],
@@ -168,5 +224,8 @@ it("exports a stall as a gap, and no length for the outage in it", () => {
   expect(figures.watched).toBeCloseTo(28_000);
   expect(figures.leaderless).toEqual({ total: 0, longest: 0, times: 1 });
   expect(figures.tenures).not.toHaveProperty("median");
-  expect(remarks).toEqual(["This page was behind for 32 s"]);
+  expect(delays()).toEqual([expect.stringMatching(/^stall 3\d{4}$/)]);
+  expect(replayedCards(recording())).toEqual([
+    expect.stringMatching(/^No leader: .*are uncertain/),
+  ]);
 });

@@ -6,7 +6,7 @@ import { nodeStatusText } from "../core/picture/labels/index.ts";
 import { allProblems, ongoingProblems } from "../app/store/problems.ts";
 
 it.each([
-  ["idle", "08:40:40", /^Live . node-1 leads .* no change for 40 s$/],
+  ["idle", "08:40:40", /^Connected . node-1 leads .* roles as of 40 s ago$/],
   ["unknown-state-word", undefined, /1 of 3 reachable, 2 not known/],
   ["pfsd-frozen-leader", "12:00:45", /Leader not known . host-2 stopped answering/],
   ["pfsd-frozen-leader", "12:00:47.5", /Election under way .* host-1 is asking for votes/],

@@ -81,7 +81,10 @@ describe("an outage begins with the report", () => {
       () => calmStream().sends(32_000, "ash", "elm", "vote-reply"),
     ],
     ["others still heard it", () => calmStream().sends(32_000, "elm", "ash", "heartbeat-reply")],
-    ["a relay has skipped events", () => calmStream().lists(32_000, ["ash"])],
+    [
+      "a relay has skipped events",
+      () => calmStream().lists(32_000, ["ash"], ALL, { afterGap: true }),
+    ],
     ["the connection was lost", () => calmStream().isAway(30_000, 31_000).lists(31_001, ["ash"])],
     [
       "its calls were a burst of writes",

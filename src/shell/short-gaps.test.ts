@@ -75,28 +75,25 @@ it.each([
 });
 
 it.each([
-  [2_000, 1, "n2 down for 1 min 20 s"],
-  [15_000, 3, "n2 down for 15 s or longer"],
-])(
-  "a member that stays down has an open card after two reloads of %i ms",
-  (awayMs, count, title) => {
-    const { live, inbox, advance } = fakePage();
-    const down = stateOf("leader", "follower", "inactive");
-    advance(0, LED);
-    advance(10_000, down);
+  [2_000, "n2 down for 1 min 20 s"],
+  [15_000, "n2 down"],
+])("a member that stays down has one open card after two reloads of %i ms", (awayMs, title) => {
+  const { live, inbox, advance } = fakePage();
+  const down = stateOf("leader", "follower", "inactive");
+  advance(0, LED);
+  advance(10_000, down);
 
-    for (const at of [20_000, 60_000]) {
-      inbox.onStatus({ type: "connecting", at: instant(at), attempt: 1, isReload: true });
-      inbox.onStatus({ type: "open", at: instant(at + awayMs) });
-      advance(at + awayMs, down);
-    }
+  for (const at of [20_000, 60_000]) {
+    inbox.onStatus({ type: "connecting", at: instant(at), attempt: 1, isReload: true });
+    inbox.onStatus({ type: "open", at: instant(at + awayMs) });
+    advance(at + awayMs, down);
+  }
 
-    advance(90_000, down);
-    const cards = incidentCards(live, String);
-    expect(cards).toHaveLength(count);
-    expect(cards.at(-1)).toMatchObject({ title, end: undefined });
-  },
-);
+  advance(90_000, down);
+  const cards = incidentCards(live, String);
+  expect(cards).toHaveLength(1);
+  expect(cards.at(-1)).toMatchObject({ title, end: undefined });
+});
 
 describe("on real pfsd daemons", { tags: "long" }, () => {
   const fixture = (name: string): URL =>

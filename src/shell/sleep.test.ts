@@ -8,6 +8,7 @@ import { instant } from "../core/base/index.ts";
 
 const HALF_AN_HOUR = 1_800_000;
 const LIVE = { pill: "Live", headline: "a leads", offersReconnect: false };
+const IDLE = { ...LIVE, pill: "Connected" };
 const IN_DOUBT = {
   pill: "No data",
   headline: "Last known: a led",
@@ -35,7 +36,7 @@ describe("sound inputs cast no doubt:", () => {
     const { environment, seen } = watchQuiet();
     environment.pass(HALF_AN_HOUR);
 
-    expect(seen()).toMatchObject(LIVE);
+    expect(seen()).toMatchObject(IDLE);
   });
 
   it("a stall of less than 30 s", () => {
@@ -43,7 +44,7 @@ describe("sound inputs cast no doubt:", () => {
     environment.time += 29_000;
     environment.pass(10_000);
 
-    expect(seen()).toMatchObject(LIVE);
+    expect(seen()).toMatchObject(IDLE);
   });
 
   it("a long stall after which a frame is read before any timer fires", () => {
@@ -62,7 +63,7 @@ describe("sound inputs cast no doubt:", () => {
       environment.pass(10_000);
     }
 
-    expect(seen()).toMatchObject(LIVE);
+    expect(seen()).toMatchObject(IDLE);
   });
 
   it("a sleep after which the heartbeats go on", () => {
@@ -81,11 +82,11 @@ describe("sound inputs cast no doubt:", () => {
     const { environment, change, seen } = watchQuiet();
     environment.sleep(HALF_AN_HOUR);
     environment.pass(2_000);
-    expect(seen()).toMatchObject(LIVE);
+    expect(seen()).toMatchObject(IDLE);
 
     change("b", "follower");
     environment.pass(60_000);
-    expect(seen()).toMatchObject(LIVE);
+    expect(seen()).toMatchObject(IDLE);
   });
 
   it("a stall just after waking, while frames may be waiting", () => {
@@ -94,7 +95,7 @@ describe("sound inputs cast no doubt:", () => {
     environment.pass(500);
     environment.time += 10_000;
 
-    expect(seen()).toMatchObject(LIVE);
+    expect(seen()).toMatchObject(IDLE);
   });
 
   it("a sleep before the connection was opened", () => {
@@ -113,7 +114,7 @@ describe("sound inputs cast no doubt:", () => {
     environment.sleep(HALF_AN_HOUR);
     environment.pass(10_000);
 
-    expect(seen()).toMatchObject(LIVE);
+    expect(seen()).toMatchObject(IDLE);
   });
 });
 
@@ -131,7 +132,7 @@ describe("if nothing arrives after a sleep", () => {
     const { environment, change, seen } = watchQuiet();
     environment.time += ms;
     environment.pass(2_000);
-    expect(seen()).toMatchObject(LIVE);
+    expect(seen()).toMatchObject(IDLE);
 
     environment.pass(3_000);
     expect(seen()).toMatchObject(IN_DOUBT);

@@ -1,6 +1,6 @@
 /** For tests: scripts what an exporter sends that uses nothing beyond the specification. */
 import { instant } from "../../src/core/base/index.ts";
-import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
+import { type Message, type Origin, encode } from "../../src/core/stream/protocol/index.ts";
 import type { RecordingEntry } from "../../src/core/stream/recording/index.ts";
 import { shownIn } from "./app/exporter-runs.ts";
 import { fakePage } from "./app/fake-session.ts";
@@ -10,8 +10,9 @@ export const ALL = ["ash", "birch", "cedar", "douglas", "elm"];
 export const BUT_ASH = ALL.slice(1);
 
 export interface Habits {
-  /** The stream has only this member's messages. */
+  /** The stream has only this member's messages, unless the exporter `seesAll`. */
   readonly current?: string;
+  readonly seesAll?: boolean;
   readonly call?: string;
   /** Empty if no replies are reported. */
   readonly reply?: string;
@@ -20,8 +21,9 @@ export interface Habits {
 }
 
 /** A stream that begins with ash as the leader. Its messages may be scripted in any order. */
-export function plainStream(habits: Habits = {}) {
+export function plainStream(habits: Habits = {}, firstLeaders = ["ash"]) {
   const { current, call = "heartbeat", reply = `${call}-reply`, hasTerms } = habits;
+  const own = habits.seesAll ? undefined : current;
   const entries: Extract<RecordingEntry, { type: "frame" | "gap" }>[] = [];
   const sorted = () => entries.toSorted((a, b) => a.at - b.at);
 
@@ -36,9 +38,9 @@ export function plainStream(habits: Habits = {}) {
       entries.push({ type: "frame", at: instant(at), text: encode(message) });
       return script;
     },
-    lists(at: number, leaders: readonly string[], members = ALL) {
+    lists(at: number, leaders: readonly string[], members = ALL, origin?: Origin) {
       const nodes = members.map((uuid) => nodeOf(uuid, leaders.includes(uuid) ? "leader" : "", 1));
-      return script.adds(at, { type: "state", nodes });
+      return script.adds(at, { type: "state", nodes, ...(origin && { origin }) });
     },
     says(at: number, uuid: string, role: string, term = 2) {
       return script.adds(at, {
@@ -48,7 +50,7 @@ export function plainStream(habits: Habits = {}) {
       });
     },
     sends(at: number, source: string, target: string, details: string) {
-      const isSeen = details !== "" && [source, target].includes(current ?? source);
+      const isSeen = details !== "" && [source, target].includes(own ?? source);
       return isSeen ? script.adds(at, { type: "event", source, target, details }) : script;
     },
     leads(leader: string, from: number, until: number, repliers = ALL, pauses = [200]) {
@@ -61,7 +63,7 @@ export function plainStream(habits: Habits = {}) {
       return script;
     },
     wins(at: number, uuid: string, term = 2) {
-      if ((current ?? uuid) === uuid) script.says(at - 30, uuid, "candidate", term);
+      if ((own ?? uuid) === uuid) script.says(at - 30, uuid, "candidate", term);
       return script.says(at, uuid, "leader", term);
     },
     isAway(from: number, until: number) {
@@ -85,7 +87,7 @@ export function plainStream(habits: Habits = {}) {
     cards: () => script.page().cards.map(({ text }) => text),
   };
 
-  return script.lists(0, ["ash"]);
+  return script.lists(0, firstLeaders);
 }
 
 /** ash's last heartbeat is at 29.9 s. */

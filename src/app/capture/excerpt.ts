@@ -115,7 +115,7 @@ function recordedLineOf({ at, type, text }: StoredEntry): RecordedLine {
   return { at, kind: KINDS[type], text };
 }
 
-const KINDS = { frame: LINE.frame, gap: LINE.gap, marker: LINE.marker } as const;
+const KINDS = { frame: LINE.frame, gap: LINE.gap, delay: LINE.delay, marker: LINE.marker } as const;
 
 export type ExcerptLink =
   | { readonly fits: true; readonly href: string; readonly bytes: number }

@@ -2,7 +2,7 @@
 import { type Instant, START } from "../../core/base/index.ts";
 import type { DecodeError } from "../../core/stream/protocol/index.ts";
 import { carriedProblems } from "../../core/stream/observer/index.ts";
-import { LINE, type LineKind, keyframeOf } from "../../core/stream/recording/index.ts";
+import { LINE, type LineKind, delayText, keyframeOf } from "../../core/stream/recording/index.ts";
 import type { SourceStatus, Tap } from "../sources/index.ts";
 import type { Session } from "../store/index.ts";
 
@@ -38,7 +38,7 @@ export function createTap(
         onLine({ at, kind: LINE.binary, text: base64(data) });
       }
     },
-    onRemark: (at, sentence) => onLine({ at, kind: LINE.marker, text: sentence }),
+    onDelay: (delay) => onLine({ at: delay.at, kind: LINE.delay, text: delayText(delay) }),
     onStatus(next) {
       const before = last;
       last = next;

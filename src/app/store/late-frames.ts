@@ -6,6 +6,7 @@ import { type Instant, instant } from "../../core/base/index.ts";
 import type { Intake } from "../../core/history/intake/index.ts";
 import { CATCH_UP_MS } from "../../core/stream/observer/index.ts";
 import type { DecodeResult, Frame } from "../../core/stream/protocol/index.ts";
+import type { Delay } from "../../core/stream/recording/index.ts";
 import type { BrowserEnvironment, SourceStatus } from "../sources/index.ts";
 import type { SourceClock } from "./source-clock.ts";
 
@@ -24,23 +25,20 @@ export function overloadMsOf(environment: BrowserEnvironment): number | undefine
   return environment.now() - overload.from;
 }
 
-/** Is told when the page is found to be behind, and again when it has caught up. */
-type OnLag = (since: Instant, at: Instant, isOver: boolean) => void;
-
 export class LateFrames {
   readonly #clock: SourceClock;
   readonly #intake: Intake<SourceStatus>;
   /** When the last gap ended, while the frames that waited in it are being read. */
   #wokeAt: Instant | undefined;
   #reviewedAt = -Infinity;
-  readonly #onLag: OnLag;
+  readonly #onDelay: (delay: Delay) => void;
   /** The time in which frames have come faster than they were read, up to the last of them. */
   #lag: { readonly since: Instant; until: Instant } | undefined;
 
-  constructor(clock: SourceClock, intake: Intake<SourceStatus>, onLag: OnLag) {
+  constructor(clock: SourceClock, intake: Intake<SourceStatus>, onDelay: (delay: Delay) => void) {
     this.#clock = clock;
     this.#intake = intake;
-    this.#onLag = onLag;
+    this.#onDelay = onDelay;
   }
 
   /** Since when the page has been behind, if nothing says by how much. */
@@ -50,8 +48,9 @@ export class LateFrames {
 
   /** Call this before the connection changes. */
   endLag(): void {
-    if (this.#lag !== undefined) this.#onLag(this.#lag.since, this.#lag.until, true);
+    const lag = this.#lag;
     this.#lag = undefined;
+    if (lag !== undefined) this.#onDelay({ kind: "caught-up", since: lag.since, at: lag.until });
   }
 
   date(arrived: Frame, messages: readonly DecodeResult[]): Frame {
@@ -68,15 +67,12 @@ export class LateFrames {
     const goesByArrival = hasMergedViews || !clock.isDated;
     if (isReviewDue) this.#reviewLag(goesByArrival, frame.at);
     if (goesByArrival && gapSince !== undefined && messages.some(({ ok }) => ok)) {
-      this.#intake.noteStall(gapSince, frame.at);
+      this.#onDelay({ kind: "stall", since: gapSince, at: frame.at });
       this.#wokeAt = frame.at;
     }
 
     if (isReviewDue) this.#prolongCatchingUp(frame.at);
-    if (this.#lag !== undefined) {
-      this.#lag.until = frame.at;
-      this.#intake.noteLag(this.#lag.since, frame.at);
-    }
+    if (this.#lag !== undefined) this.#lag.until = frame.at;
 
     if (!isReviewDue) return frame;
     this.#reviewedAt = at;
@@ -91,7 +87,7 @@ export class LateFrames {
       this.endLag();
     } else if (this.#lag === undefined) {
       this.#lag = { since: instant(at - overloadMs), until: at };
-      this.#onLag(this.#lag.since, at, false);
+      this.#onDelay({ kind: "behind", since: this.#lag.since, at });
     }
   }
 
@@ -105,7 +101,7 @@ export class LateFrames {
 
   /** Whether the page reads old frames, or has lately been stalled for half of the time. */
   #isBehind(lateMs: number): boolean {
-    if (this.#lag !== undefined) return true;
+    if (this.#intake.behindSince !== undefined) return true;
     return lateMs >= BEHIND_MS || this.#clock.lostWithin(2 * BEHIND_MS) >= BEHIND_MS;
   }
 

@@ -34,14 +34,15 @@ export function situationInView(state: AppState, now: Instant): Situation {
 
   const lastConfirmedAt = lastConfirmation(state, now);
   const readClock = createClockReader(session, lastConfirmedAt ?? now);
+  const watched = { from: state.openedAt, until: lastConfirmedAt ?? now };
   if (lastConfirmedAt !== undefined) {
     const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;
-    return assessSituation(known, { at: lastConfirmedAt, grace, ongoing, readClock });
+    return assessSituation(known, { at: lastConfirmedAt, grace, ongoing, watched, readClock });
   }
 
   const doubt = ongoingDoubt(session, problemsTime(state, now));
   const split = splitInView({ ...state, slowMotion: undefined });
-  return assessSituation(cluster, { at: now, grace, ongoing, doubt, split, readClock });
+  return assessSituation(cluster, { at: now, grace, ongoing, doubt, split, watched, readClock });
 }
 
 /** The cluster, with the verdict on all Raft groups at `now` if the open logs have many of them. */
@@ -62,13 +63,14 @@ function withGroupsStatus(
 
 /** The newest situation that messages confirm, wherever the playhead is. */
 export function newestSituation(session: Session): Situation {
-  const { cluster, pace } = session.journal.observer;
+  const { cluster, pace, openedAt } = session.journal.observer;
   const at = confirmedTime(session);
   return assessSituation(cluster, {
     at,
     grace: silenceLimits(pace.usualPause).quiet,
     ongoing: sessionProblems(session)?.ongoingAt(at),
     doubt: ongoingDoubt(session, at),
+    watched: { from: openedAt, until: at },
     readClock: createClockReader(session, at),
   });
 }

@@ -21,7 +21,7 @@ function read({ page }: Exporter, more?: Partial<ExplainedLine>): string {
   return wordsOf(sentenceIn(page.store.getState(), more));
 }
 
-/** Five members, whose leader a has stepped down for b. */
+/** Five members, in which b has taken over from a. */
 function afterElection(): Exporter {
   const all = plainExporter(["leader", "", "", "", ""]);
   all.change("update", "a", "follower");
@@ -34,7 +34,7 @@ function afterElection(): Exporter {
   return all;
 }
 
-const ELECTED = "b was elected just now, after a stepped down.";
+const ELECTED = "b was elected just now, after a was no longer listed as leader.";
 
 it("puts a fresh election before an alarm", () => {
   expect(read(afterElection(), { alarm: "9 elections" })).toBe(`${ELECTED} 9 elections.`);

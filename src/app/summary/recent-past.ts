@@ -96,6 +96,7 @@ function findLastSighting(incidents: readonly Incident[], now: Instant): LastEle
     }
 
     if (incident.type !== "two-leaders" || incident.hasReturned) continue;
+    if (incident.isOnlyListed && incident.heardAfter === undefined) continue;
     const { remaining, leaders, begin } = incident;
     if (remaining !== undefined && remaining !== leaders[0]) {
       return describeWin(incident, remaining, begin, false);

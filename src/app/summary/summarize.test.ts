@@ -47,7 +47,7 @@ it.each([
 
 it("stays calm about an idle exporter", () => {
   const state = watchRun("idle", "08:40:40").store.getState();
-  expect(read(state)).toBe("Connected. No change for 40 s.");
+  expect(read(state)).toBe("Connected. Roles as of 40 s ago.");
   expect(hasPersistentProblem(state, nowIn(state))).toBe(false);
 });
 
@@ -339,7 +339,9 @@ it("tells a fresh election before a reported problem that lasts", () => {
   report("leader follower follower");
   report("follower candidate follower");
   report("follower leader follower");
-  expect(read(state())).toBe("n1 was elected just now, after n0 stepped down. A disk is slow.");
+  expect(read(state())).toBe(
+    "n1 was elected just now, after n0 was no longer listed as leader. A disk is slow.",
+  );
   expect(sentenceOf(state()).election).toBe("first");
 });
 

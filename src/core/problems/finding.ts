@@ -120,6 +120,8 @@ export interface Occurrence extends Particulars {
 
   /** The lines that the finding rests on, if their system repeats them while a link fails. */
   readonly complaints?: Complaints | undefined;
+  /** The member was missing on both sides of a long gap in the stream. */
+  readonly isUnwatched?: true;
   /** When a member that was out of reach logged its start. */
   readonly startedAt?: number | undefined;
   /** Who claimed to lead for all the time in which a member's reports were missing. */

@@ -8,6 +8,6 @@ export { type StreamFinding, type StreamKind, streamProblemOf } from "./stream-k
 export { type ProblemFinding, THIS_MEMBER, addLogText } from "./word-problem.ts";
 export { separatesMore } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
-export { type Basis, type When, changeBetween, changeBy } from "./when.ts";
+export { type Basis, type When, UNWATCHED, changeBetween, changeBy } from "./when.ts";
 export { memberState, problemsByMember } from "./member-state.ts";
 export { complaintsText, sumOfComplaints } from "./kinds/unreachable.ts";

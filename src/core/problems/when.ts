@@ -6,6 +6,9 @@ export interface When {
   readonly latest: number;
 }
 
+/** Follows the words for a problem that lasted on both sides of a gap. */
+export const UNWATCHED = "Nothing is known of the time without data.";
+
 /**
  * The support for a conclusion: a log line states it, it is inferred from several lines, or a line
  * only hints at it.

@@ -7,6 +7,8 @@ export interface TrueLoss {
   /** All that the fault hit. */
   readonly victims: readonly string[];
   readonly at: number;
+  /** For how long it had led by then. */
+  readonly ledMs: number;
   readonly successor: string;
   readonly wonAt: number;
   readonly repairedAt: number;
@@ -35,7 +37,8 @@ export function lossesIn({
     if (!isHit || next === undefined || next.from > until - 5) return [];
 
     const times = { at: from * 1_000, wonAt: next.from * 1_000, repairedAt: until * 1_000 };
-    return { leader: reign!.name, successor: next.name, victims, ...times };
+    const ledMs = (from - reign!.from) * 1_000;
+    return { leader: reign!.name, successor: next.name, victims, ledMs, ...times };
   });
 }
 

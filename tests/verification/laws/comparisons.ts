@@ -165,6 +165,20 @@ function isAbridged({ report }: Verdict): boolean {
   return report.cluster.origin?.abridged === true;
 }
 
+/** The only problem is churn, and the whole recording has that many changes of leader too. */
+function isTrueChurn({ at, problems }: Verdict, original: Answers): boolean {
+  const { leaders = [] } = original.around(at).at(-1)?.report ?? {};
+  const isTrue = ({ kind, from }: Problem): boolean =>
+    kind === "churn" && leaders.filter(({ until = -1 }) => until >= from - SHIFT_MS).length >= 3;
+  return problems.length > 0 && problems.every(isTrue);
+}
+
+/** Only terms show that a rival was cut off, which excuses the change of leader that it causes. */
+export const noNewAlarmWithoutTerms: Comparison = (original, changed) =>
+  noNewAlarm(original, changed).filter(
+    ({ at }) => !changed.seconds.some((each) => each.at === at && isTrueChurn(each, original)),
+  );
+
 export const noNewAlarm: Comparison = (original, changed) =>
   changed.seconds
     .filter(({ at, code }) => code === WRONG && original.around(at).length > 0)

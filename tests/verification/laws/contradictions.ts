@@ -179,7 +179,9 @@ function againstStatus(
   const shared = claimsOf(verdict).filter((claim) => isShared.test(claim));
 
   const found = [
-    ...claims.filter((claim) => !statusSays(claim)).map((claim) => `only the page has ${claim}`),
+    ...claims
+      .filter((claim) => isShared.test(claim) && !statusSays(claim))
+      .map((claim) => `only the page has ${claim}`),
     ...shared.filter((claim) => !pageSays(claim)).map((claim) => `only status has ${claim}`),
   ];
   if (header.leader !== undefined && !statusSays(`leader ${header.leader}`)) {

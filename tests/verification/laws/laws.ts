@@ -33,6 +33,7 @@ import {
   noFaultCalledHealthy,
   noNewAccusation,
   noNewAlarm,
+  noNewAlarmWithoutTerms,
   noNewProblem,
   sameElections,
   sameVerdicts,
@@ -128,7 +129,8 @@ function tryAnotherKind(run: Run, random: SeededRandom): Trial {
 
 /** Without its origin, a stream of pfsd is read as one of any other system. */
 function tryWithoutOrigin(run: Run, random: SeededRandom): Trial {
-  const hasHabit = showsHabit(run.streams.flat().flatMap((line) => line.messages));
+  const messages = run.streams.flat().flatMap((line) => line.messages);
+  const hasHabit = showsHabit(messages) || missesCallingLeader(messages);
   const streams = run.streams.map((stream) => withKind(stream, "myraft"));
   const base = hasHabit ? { ...run, streams } : run;
   return changing(withoutOrigin, atMostLessSure(isKnownEarly))(base, random);
@@ -259,6 +261,11 @@ function addingMatchIndex({ streams: [stream = []], start }: Run): Trial {
   return trialOf(original, withOwnLog(stream, "matchIndex"), nothingVanishes);
 }
 
+/** Heartbeats and replies go on while a follower can't pass writes on. Only its exporter's check shows it. */
+function isOnlyForwarding({ problems }: Verdict): boolean {
+  return problems.length > 0 && problems.every(({ kind }) => kind === "cannot-forward");
+}
+
 const startingLate: Change = (stream, random) => {
   const share = random.below(900) / 1_000;
   const begin = stream[0]?.at ?? 0;
@@ -305,7 +312,13 @@ export const LAWS: readonly Law[] = [
   { name: "no-payload", tryOn: changing(withoutPayloads, atMostLessSure()) },
   { name: "no-replies", tryOn: changing(withoutReplies, atMostLessSure()) },
   { name: "ts-in-seconds", tryOn: changing(inSeconds, atMostLessSure()) },
-  { name: "specification-only", tryOn: changing(specificationOnly, atMostLessSure()) },
+  {
+    name: "specification-only",
+    tryOn: changing(
+      specificationOnly,
+      allOf(noFaultCalledHealthy(isOnlyForwarding), noNewAlarmWithoutTerms),
+    ),
+  },
   { name: "late-start", isRandom: true, tryOn: changing(startingLate, noNewProblem) },
   {
     name: "no-contradiction",

@@ -3,7 +3,7 @@
  * playhead decides which instant is shown.
  */
 import { type Instant, instant } from "../../../core/base/index.ts";
-import type { RecordingEntry } from "../../../core/stream/recording/index.ts";
+import { type RecordingEntry, readDelay } from "../../../core/stream/recording/index.ts";
 import type { Close, BrowserEnvironment, OpenSource, Sink, Source } from "../../sources/index.ts";
 import type { TimeMarker } from "../../store/index.ts";
 import type { EntrySource } from "../reading/entry-reader.ts";
@@ -58,6 +58,9 @@ function readInto(
       const frame = { at, wire: entry.text };
       onFrame?.(frame);
       sink.onFrame(frame);
+    } else if (entry.type === "delay") {
+      const delay = readDelay(entry.text, at);
+      if (delay !== undefined) sink.onDelay?.(delay);
     } else if (entry.text === "open") {
       sink.onStatus({ type: "open", at });
     } else {

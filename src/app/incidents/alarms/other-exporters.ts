@@ -1,5 +1,5 @@
 /** Describes how the cluster's other exporters are doing, and finds further ones to try. */
-import { nameOf } from "../../../core/stream/cluster/index.ts";
+import { type ClusterNode, nameOf } from "../../../core/stream/cluster/index.ts";
 import { originTraits } from "../../../core/stream/protocol/index.ts";
 import { hasNewToken, hostAndPort, validExporters } from "../../sources/index.ts";
 import { type AppState, watchedUrl } from "../../store/index.ts";
@@ -43,9 +43,13 @@ function guessExporters(
   const { protocol, port } = new URL(watched);
   return [...nodes.values()]
     .filter(({ isExporter }) => !isExporter)
-    .toSorted((a, b) => Number(a.isInactive) - Number(b.isInactive))
+    .toSorted((a, b) => Number(isMissing(a)) - Number(isMissing(b)))
     .flatMap(({ addr }) => hostnameOf(addr) ?? [])
     .map((host) => `${protocol}//${host}:${port}/`);
+}
+
+function isMissing(node: ClusterNode): boolean {
+  return node.isInactive || node.absence !== undefined || node.isUnheard === true;
 }
 
 /** The name of the member on that exporter's host, if there is exactly one. */

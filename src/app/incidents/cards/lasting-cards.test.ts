@@ -35,8 +35,8 @@ it.each([
   ["Two leaders", state("leader", "leader", "follower")],
 ])("“%s” may have begun before the page opened", (title, found) => {
   const { live, advance } = fakePage();
-  for (let at = 0; at <= 4_000; at += 1_000) advance(at, found);
-  expect(incidentCards(live, String)).toMatchObject([{ title: `${title} for 4 s or longer` }]);
+  for (let at = 0; at <= 6_000; at += 1_000) advance(at, found);
+  expect(incidentCards(live, String)).toMatchObject([{ title: `${title} for 6 s or longer` }]);
 });
 
 it("takes no source for silent because the clock goes on between two readings", () => {

@@ -41,11 +41,12 @@ export function describeHealth(
   write: (span: Duration) => string = formatDuration,
 ): DescribedHealth {
   const situation = situationInView(state, now);
-  const health = { ...describeSituation(situation, write), situation };
+  // A page that is behind would measure its own delay.
+  const isBehind = (state.session?.behindSince?.() ?? Infinity) < now;
+  const health = { ...describeSituation(situation, isBehind ? () => "" : write), situation };
   if (lastConfirmation(state, now) === undefined) return { ...health, isLastKnown: false, age: "" };
 
-  const isAgeKnown = state.session?.behindSince?.() === undefined;
-  const age = isAgeKnown ? formatDuration(since(situation.at, now)) : "";
+  const age = isBehind ? "" : formatDuration(since(situation.at, now));
   return { ...health, ...UNCONFIRMED, age };
 }
 

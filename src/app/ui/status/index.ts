@@ -1,3 +1,3 @@
 export { connectionOf, describeConnection } from "./connection.ts";
 export { type DescribedHealth, describeHealth, leadershipSentence } from "./health.ts";
-export { type StatusLine, explainsItself, buildStatusLine } from "./status-line.ts";
+export { type StatusLine, explainsItself, idleText, buildStatusLine } from "./status-line.ts";

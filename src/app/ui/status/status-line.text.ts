@@ -8,6 +8,7 @@ export const statusLineText = {
     /** The headline for a state that no message confirms any more. */
     lastKnown: (state: string) => `Last known: ${state}`,
     asOf: (age: string) => `as of ${age} ago`,
+    rolesAsOf: (age: string) => `roles as of ${age} ago`,
     lastKnownAgo: (age: string, state: string) => `Last known${age && `, ${age} ago`}: ${state}`,
     onlyCommitter: (leader: string) => `only ${leader} can commit`,
     asSeenBy: (node: string) => `as ${node} sees it`,
@@ -22,6 +23,7 @@ export const statusLineText = {
   },
   pill: {
     live: "Live",
+    connected: "Connected",
     connecting: "Connecting",
     restoring: "Restoring",
     waiting: "Waiting",

@@ -11,7 +11,7 @@ import {
 } from "../../../../tests/support/core/check-fixture.ts";
 
 describe("two leaders", () => {
-  test("at once are wrong, with how long it lasted", () => {
+  test("without terms are noted, since a sound Raft has them in a partition", () => {
     const { findings } = checked(
       [0, START_STATE],
       [1_000, update("b", "candidate")],
@@ -21,18 +21,18 @@ describe("two leaders", () => {
 
     expect(findings).toEqual([
       {
-        level: "wrong",
+        level: "noted",
         kind: "two-leaders",
         at: 1_500,
-        sentence: "a and b lead at once, for 2.1 s.",
+        sentence: "a and b lead at once, for 2.1 s, but perhaps in different terms.",
         nodes: ["id-a", "id-b"],
       },
     ]);
   });
 
-  test("until the end of the stream are wrong too", () => {
+  test("until the end of the stream are noted too", () => {
     expect(findingsIn([0, state(["a", "leader"], ["b", "leader"])], [500, event()])).toEqual([
-      "wrong two-leaders: a and b lead at once, for 500 ms.",
+      "noted two-leaders: a and b lead at once, for 500 ms, but perhaps in different terms.",
     ]);
   });
 

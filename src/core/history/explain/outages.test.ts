@@ -86,8 +86,8 @@ it.each([
     away("unreachable", 0),
   ],
 ])("makes one absence of the merged views' verdicts on %s", (_, verdicts, settled) => {
-  expect(settledAbsences(verdicts, { witnesses: { own: [], heard: [] } })).toEqual([settled]);
-  expect(settledAbsences(verdicts, {})).toEqual(verdicts);
+  expect(settledAbsences(verdicts, { witnesses: { own: [], heard: [] } }, [])).toEqual([settled]);
+  expect(settledAbsences(verdicts, {}, [])).toEqual(verdicts);
 });
 
 it("names no long freeze after its last seconds, in which the majority was known to be lost", () => {

@@ -30,12 +30,15 @@ import {
   isPlausibleTime,
   originTraits,
 } from "../../stream/protocol/index.ts";
+import type { Delay } from "../../stream/recording/index.ts";
 import { StreamFindings } from "./stream-findings.ts";
 
 /** Lets the caller follow each message through the intake. The methods are called in this order. */
 export interface IntakeListener {
   /** The source was silent from `since` until this frame. */
   onSilence?(since: Instant, at: Instant, pause: PauseKind): void;
+  /** The caller has been behind since `since`. This is said at first, and when it `isOver`. */
+  onLag?(since: Instant, at: Instant, isOver: boolean): void;
   /** Is called while the cluster is still as it was before the message. */
   beforeMessage?(message: Message, at: Instant): void;
   /** The message has added, changed or removed a node. */
@@ -80,6 +83,8 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   hasOddTimes = false;
   /** The source has sent a number below -1 in `raft`. */
   hasLowNumbers = false;
+  /** Since when the caller has been behind in reading, while that lasts. */
+  behindSince: Instant | undefined;
   readonly #listener: IntakeListener;
   readonly #options: IntakeOptions;
 
@@ -93,6 +98,8 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   /** Takes in the decoded messages of one frame, which came at `at`. */
   receive(frame: readonly DecodeResult[], at: Instant): Receipt {
     const receipt: Receipt = { isUnderstood: false, applied: [], plainEvents: 0 };
+    if (this.behindSince !== undefined) this.#noteLag(this.behindSince, at);
+
     for (const decoded of frame) {
       if (!decoded.ok) {
         this.#tellObserver(decoded, at, receipt);
@@ -118,8 +125,22 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     return receipt;
   }
 
-  /** The caller could not listen from `since` until the next frame, which comes at `at`. */
-  noteStall(since: Instant, at: Instant): void {
+  /** The caller was late in reading, so the frames that follow are older than their times. */
+  noteDelay({ kind, since, at }: Delay): void {
+    if (kind === "stall") return this.#noteStall(since, at);
+    this.behindSince = kind === "behind" ? since : undefined;
+    this.findings.setBehind(kind === "behind", at);
+    this.#listener.onLag?.(since, at, kind === "caught-up");
+  }
+
+  /** Call this before the connection changes. */
+  endLag(): void {
+    const { behindSince: since, observer } = this;
+    if (since === undefined) return;
+    this.noteDelay({ kind: "caught-up", since, at: observer.lastMessageAt ?? since });
+  }
+
+  #noteStall(since: Instant, at: Instant): void {
     this.observer.isWaiting = false;
     // A pause that is a gap by the source's own pace is noted with that frame.
     if (this.observer.findGapStart(at) !== undefined) return;
@@ -128,8 +149,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     this.#listener.onSilence?.(since, at, "gap");
   }
 
-  /** The caller has been behind since `since`, so the next frame is older than its time, `at`. */
-  noteLag(since: Instant, at: Instant): void {
+  #noteLag(since: Instant, at: Instant): void {
     this.observer.resumedAt = at;
     this.observer.noteGap(at);
     this.findings.noteLag(since, at);

@@ -41,6 +41,8 @@ export class MessageHistory {
     const steps: IntakeListener = {
       onSilence: (silentSince, at, pause) =>
         this.#addNote({ type: "connection", at, state: "open", silentSince, pause, sentence: "" }),
+      onLag: (behindSince, at, isOver) =>
+        this.#addNote({ type: "connection", at, state: "open", behindSince, isOver, sentence: "" }),
       onChange: (change) => this.#addChange(change),
       afterMessage: (message, at) => this.#addMessage(message, at),
     };
@@ -76,6 +78,7 @@ export class MessageHistory {
   }
 
   connection(at: Instant, state: "open" | "lost" | "ended"): void {
+    this.intake.endLag();
     this.#at = at;
     this.observer.setStatus({ type: state, at });
     this.#addNote({ type: "connection", at, state, sentence: "" });

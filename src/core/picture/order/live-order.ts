@@ -4,7 +4,7 @@
  * a position, which is always a state that the cluster has had, and at most 2 s old.
  */
 import { type Instant, clamp, instant } from "../../base/index.ts";
-import type { ClusterChange } from "../../stream/cluster/index.ts";
+import { type ClusterChange, silentSince } from "../../stream/cluster/index.ts";
 import { type EventLog, NO_EDGE, RECORD, VOTE, isLostAt } from "../../stream/event-log/index.ts";
 import { HURRIED_MS, type Plans, type RecordPlan, isFloodAt } from "../arrows/index.ts";
 import { ElectionOrder } from "./election-order.ts";
@@ -142,6 +142,7 @@ export class LiveOrder implements Plans {
    */
   #isCrash({ before, after }: ClusterChange, at: number): boolean {
     if (before === undefined || before.isInactive || after?.isInactive !== true) return false;
+    if (silentSince(before) !== undefined) return false;
 
     const isElecting = at - this.#stoodAt < MOST_BEHIND_MS;
     const activeAt = Math.max(this.#sentAt.get(before.uuid) ?? 0, before.changedAt ?? 0);

@@ -143,7 +143,12 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   const composeScene = (input: SequenceInput, drawn: Arrows): SequenceScene => {
     const scene = composeLanesAndAxis(input, drawn);
     const { playheadTime } = input;
-    const remarks = composeRemarks(scene, heartbeats, requests.within(input.window));
+    const remarks = composeRemarks(
+      scene,
+      heartbeats,
+      requests.within(input.window),
+      input.history.tracks.hasTerms,
+    );
     if (scene.playhead === undefined) return { ...scene, remarks };
     composeArrows(flying, input, axesOf(input), flightWindow(eventLog, playheadTime));
     return { ...scene, remarks, inFlight: messagesInFlight(eventLog, flying, playheadTime) };

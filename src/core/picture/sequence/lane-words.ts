@@ -39,6 +39,7 @@ export function composeRemarks(
   area: WordArea,
   heartbeats: LastHeartbeats,
   requests: readonly RequestNote[],
+  hasTerms: boolean,
 ): LaneRemarks {
   const words = new WordList(area);
   const silences: SilenceLine[] = [];
@@ -47,7 +48,7 @@ export function composeRemarks(
       const before = lane.segments[index - 1];
       if (!segment.isChange || before === undefined) continue;
 
-      const text = statusChangeText(segment.status, before.status);
+      const text = statusChangeText(segment.status, before.status, hasTerms);
       if (text === undefined || !words.addChange(lane, segment, text)) continue;
       if (segment.status !== "candidate" && segment.status !== "pre-candidate") continue;
       if (before.status !== "follower") continue;
@@ -67,9 +68,11 @@ export function composeRemarks(
   return { words: words.list, silences };
 }
 
+/** Without the member's own word, a list may have taken the lead from one that is dead. */
 export function statusChangeText(
   status: LaneSegment["status"],
   before: LaneSegment["status"],
+  isOwnWord: boolean,
 ): string | undefined {
   switch (status) {
     case "inactive":
@@ -81,7 +84,8 @@ export function statusChangeText(
       return before === "candidate" ? "wins" : "leads";
     case "follower":
       if (before === "inactive") return "is back";
-      return before === "leader" ? "steps down" : undefined;
+      if (before !== "leader") return undefined;
+      return isOwnWord ? "steps down" : "no longer leads";
     case "unknown":
     case "ghost":
     case "blind":

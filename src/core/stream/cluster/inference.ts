@@ -11,7 +11,7 @@ import { lastLeaderOf, reviewAbsences } from "./absences.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
 import { followersLeftBy } from "./stateless-peers.ts";
-import { deposedLeaders, nodesChangedBy } from "./unreported-leader.ts";
+import { deposedLeaders, nodesChangedBy, overtakenLeaders } from "./unreported-leader.ts";
 import { voterChangeBy } from "./voter-change.ts";
 import { hasMajority, isLeaderless } from "./voter-counts.ts";
 import type { ClusterDraft } from "./draft.ts";
@@ -48,6 +48,11 @@ export function applyInferences(
   // A leader that was reported as `unknown` loses its role once another node leads.
   if (draft.counts.leaders > draft.counts.doubted) {
     storeNodes(draft, deposedLeaders(draft, at), onChange);
+  }
+
+  const hasWon = message.type === "nodechange" && leaders.length === 0 && draft.counts.mayLead > 0;
+  if (hasWon && draft.nodes.get(message.node.uuid)?.role === "leader") {
+    storeNodes(draft, overtakenLeaders(draft, at), onChange);
   }
 
   // A peer that followed only by its replies has no known role once its leader is gone.

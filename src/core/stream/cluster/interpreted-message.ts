@@ -24,6 +24,8 @@ export interface InterpretedChange extends NodeChangeMessage {
   readonly view?: View | false;
   /** Only another member says that this node no longer leads. */
   readonly hearsay?: Hearsay;
+  /** Only a list speaks of this former leader. `false` says that it has sent a message since. */
+  readonly isUnheard?: boolean;
   /** The node may have had this role for some time. */
   readonly isLate?: true;
 }

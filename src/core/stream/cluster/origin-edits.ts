@@ -38,7 +38,8 @@ export function updateOrigin(draft: ClusterDraft, message: NodeChangeMessage, at
  * Returns the origin without `afterGap`. The stored origin is sent again in snapshots of the
  * cluster, which must not report the gap a second time.
  */
-function persistentPartOf(origin: Origin): Origin {
+function persistentPartOf(origin: Origin): Origin | undefined {
   const { afterGap, ...persistent } = origin;
-  return afterGap ? persistent : origin;
+  if (!afterGap) return origin;
+  return Object.keys(persistent).length > 0 ? persistent : undefined;
 }

@@ -106,6 +106,22 @@ export function withoutDoubt(node: ClusterNode): ClusterNode {
   return others;
 }
 
+/**
+ * The listed followers that acted as leaders, once another member has won. Their exporter never saw
+ * them lead, and so will not report them again.
+ */
+export function overtakenLeaders({ nodes }: EventContext, at: Instant): readonly ClusterNode[] {
+  const follower = {
+    role: "follower",
+    actsAsLeader: undefined,
+    changedAt: at,
+    isFirstSight: true,
+  } as const;
+  return [...nodes.values()].flatMap((node) =>
+    node.actsAsLeader && !node.isStateless ? { ...node, ...follower } : [],
+  );
+}
+
 export function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
   return { ...withoutDoubt(node), role: "unknown", hasSeveralRoles: false, changedAt: at };
 }

@@ -1,3 +1,4 @@
+export { type Delay, delayText, readDelay } from "./delay.ts";
 export { linesWithMakers, withMaker } from "./earlier-origins.ts";
 export {
   LINE,

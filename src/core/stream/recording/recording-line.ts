@@ -42,6 +42,8 @@ export const LINE = {
   marker: "m",
   /** A change of the connection. The text is "lost" or "open". */
   gap: "g",
+  /** The recording page was late in reading; see `delay.ts`. */
+  delay: "d",
   /** A full `state` that the recorder has added, so that a reader can start at this line. */
   keyframe: "k",
   /** A frame that holds no text, in Base64. */

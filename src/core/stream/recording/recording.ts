@@ -30,6 +30,7 @@ export type RecordingEntry =
   | TimedEntry<"frame">
   | TimedEntry<"marker">
   | TimedEntry<"gap">
+  | TimedEntry<"delay">
   | { readonly type: "header"; readonly header: RecordingHeader }
   /** `IDLE_LINES` lines gave no entry. */
   | { readonly type: "idle" }
@@ -171,6 +172,7 @@ export class RecordingReader {
     if (line.type === "other" || line.type === LINE.binary) return undefined;
     if (line.type === LINE.marker) return this.#mark("marker", line.text);
     if (line.type === LINE.gap) return this.#mark("gap", line.text);
+    if (line.type === LINE.delay) return this.#mark("delay", line.text);
 
     // A keyframe repeats what earlier frames said, so it is used only if there were none.
     return line.type === LINE.frame || this.#frames === 0 ? this.#frame(line.text) : undefined;
@@ -201,7 +203,7 @@ export class RecordingReader {
     return { type: "frame", at: this.#at, text: this.#explicitOrigins ? text : withMaker(text) };
   }
 
-  #mark(type: "marker" | "gap", text: string): RecordingEntry | undefined {
+  #mark(type: "marker" | "gap" | "delay", text: string): RecordingEntry | undefined {
     this.#marks += 1;
     const { marks } = RECORDING_LIMITS;
     if (this.#marks <= marks) return { type, at: this.#at, text };

@@ -2,6 +2,7 @@
  * Reduces a recording that is made for others to what Raftglass understood. The page and the
  * commands both use it. docs/guides/sharing.md says what stays.
  */
+import { START } from "../../base/index.ts";
 import { readStatus } from "../protocol/index.ts";
 import {
   DAMAGED_LINE,
@@ -9,6 +10,7 @@ import {
   type RecordingHeader,
   type RecordingLine,
   headerLine,
+  readDelay,
   readRecordingLine,
   redactRecording,
   withMaker,
@@ -57,6 +59,8 @@ function writeLine(line: RecordingLine, share: (wire: string) => string): string
       return JSON.stringify([line.since, line.type, line.text]);
     case LINE.gap:
       return JSON.stringify([line.since, line.type, line.text === "lost" ? "lost" : "open"]);
+    case LINE.delay:
+      return JSON.stringify([line.since, line.type, readDelay(line.text, START) ? line.text : ""]);
     case LINE.binary:
     case "other":
       break;

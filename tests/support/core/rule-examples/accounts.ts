@@ -125,6 +125,9 @@ export const ACCOUNTS: Examples = {
     ],
     { origin: { witnesses: { own: [], heard: [] } } },
   ),
+  onlyListed: lost("fell silent", 17, [B_WINS], {
+    leaderships: [{ ...A_LEADS, end: second(17), demotion: "silent" }, B_LEADS],
+  }),
   deposedBesideOldLeader: lost(
     "was deposed",
     20,

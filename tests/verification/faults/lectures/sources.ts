@@ -16,7 +16,7 @@ import { drawHabits } from "../views/habits.ts";
 import { ownViewOf } from "../views/own-view.ts";
 import { type Step, type Trace, WARM_UP_MS } from "../views/trace.ts";
 import type { Lecture, SourceName } from "./lecture.ts";
-import { DEATH_REPORTS_MS, type PlainHabits, plainStreamOf } from "../plain-exporter.ts";
+import { DEATH_REPORTS_MS, plainHabitsOf, plainStreamOf } from "../plain-exporter.ts";
 
 export interface Source {
   /** How long this source may take to show a change. */
@@ -168,12 +168,10 @@ function createWitnesses({ seed, lengthMs }: Lecture): Source {
 
 /** The seeds take turns with its habits. A death that is never reported shows in missing replies. */
 function createPlain({ seed }: Lecture): Source {
-  const deaths = Object.keys(DEATH_REPORTS_MS) as readonly PlainHabits["death"][];
-  const death = deaths[seed % deaths.length]!;
-  const habits = { death, namesHeartbeats: Math.floor(seed / deaths.length) % 2 === 0 };
+  const habits = plainHabitsOf(seed);
 
   return {
-    delayMs: Math.min(DEATH_REPORTS_MS[death], 6_000) + 1_500,
+    delayMs: Math.min(DEATH_REPORTS_MS[habits.death], 6_000) + 1_500,
     streamOf(trace, from) {
       const stream = plainStreamOf(trace, habits);
       return from === 0 ? stream : startingAt(stream, from);

@@ -11,7 +11,8 @@ export type Counted = Mark | (typeof VIEW_LAWS)[number] | (typeof LOSS_MARKS)[nu
 /** How often one run got each mark, and broke each law. */
 export type MarkCounts = Partial<Record<Counted, number>>;
 
-const WRONG = [...FAULTS, ...VIEW_LAWS, "wrongLength", "wrongCause"] as const;
+const WRONG_LOSSES = ["wrongLength", "wrongCause", "toldTwice", "inventedPast"] as const;
+const WRONG = [...FAULTS, ...VIEW_LAWS, ...WRONG_LOSSES] as const;
 
 export const COMMITTED_SCORE = {
   file: new URL("score.json", import.meta.url),
@@ -45,8 +46,8 @@ export function figuresOf(runs: readonly MarkCounts[]): readonly Figure[] {
       aim: NONE,
     },
     {
-      what: "lost leaders without terms: wrong lengths and causes",
-      part: countIn(runs, ["wrongLength", "wrongCause"]),
+      what: "lost leaders without terms: wrong answers",
+      part: countIn(runs, WRONG_LOSSES),
       whole: countIn(runs, ["losses"]),
       limit: atMost(2),
       aim: NONE,

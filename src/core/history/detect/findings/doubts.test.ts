@@ -2,15 +2,15 @@ import { expect, it } from "vitest";
 import { wordDoubt } from "./doubt-text.ts";
 import { type Doubt, DoubtHistory } from "./doubts.ts";
 
-it("hides a new doubt for a second, but only if the cluster was healthy", () => {
-  const isShown = (at: number, wasHealthy: boolean): boolean => {
+it("hides a new doubt for a second, but only if the cluster had been healthy for as long", () => {
+  const isShown = (at: number, healthySince: number): boolean => {
     const doubts = new DoubtHistory();
-    doubts.set({ reason: "unanswered", member: "b" }, 0, wasHealthy);
+    doubts.set({ reason: "unanswered", member: "b" }, 0, healthySince);
     return doubts.shownAt(at) !== undefined;
   };
-  expect(isShown(500, true)).toBe(false);
-  expect(isShown(1_500, true)).toBe(true);
-  expect(isShown(500, false)).toBe(true);
+  expect(isShown(500, -1_000)).toBe(false);
+  expect(isShown(1_500, -1_000)).toBe(true);
+  expect(isShown(500, -10)).toBe(true);
 });
 
 function unheard(members: string, voters: number | undefined): Doubt {
@@ -31,8 +31,8 @@ it.each([
 
 it("keeps who was silent at each instant", () => {
   const doubts = new DoubtHistory();
-  doubts.set(unheard("b", 5), 0, false);
-  expect(doubts.set(unheard("b", 5), 500, false)).toBe(false);
-  expect(doubts.set(unheard("bc", 5), 1_000, false)).toBe(true);
+  doubts.set(unheard("b", 5), 0, Infinity);
+  expect(doubts.set(unheard("b", 5), 500, Infinity)).toBe(false);
+  expect(doubts.set(unheard("bc", 5), 1_000, Infinity)).toBe(true);
   expect(doubts.shownAt(900)?.silent?.members).toEqual(["b"]);
 });

@@ -66,7 +66,7 @@ export class DoubtHistory {
   }
 
   /** Sets the present doubt, and says whether that has changed anything. */
-  set(doubt: Doubt | undefined, at: number, wasHealthy: boolean): boolean {
+  set(doubt: Doubt | undefined, at: number, healthySince: number): boolean {
     const { present } = this;
     const last = this.#spans.at(-1);
     if (last !== undefined && present !== undefined) {
@@ -79,6 +79,7 @@ export class DoubtHistory {
 
     // Only a doubt about a healthy cluster is delayed. After a problem, a delay would make the page
     // say “Healthy” in between.
+    const wasHealthy = at - healthySince >= GRACE_MS;
     const shownFrom = present && last ? last.shownFrom : at + (wasHealthy ? GRACE_MS : 0);
     if (doubt !== undefined) this.#spans.push({ from: at, until: Infinity, doubt, shownFrom });
     if (this.#spans.length > SPANS_LIMIT) this.#spans.shift();

@@ -1,6 +1,11 @@
 /** The interface of an incident detector, and the updates that it receives. */
 import type { Instant } from "../../../base/index.ts";
-import { type ClusterChange, isCandidate, isUnreachable } from "../../../stream/cluster/index.ts";
+import {
+  type ClusterChange,
+  isCandidate,
+  isSilentLeader,
+  isUnreachable,
+} from "../../../stream/cluster/index.ts";
 import type { Origin } from "../../../stream/protocol/index.ts";
 import type { MemberRoles } from "./members.ts";
 
@@ -94,6 +99,11 @@ export function awaitsRole({ before, after }: ClusterChange): boolean {
 /** Until when the regular calls of a leader went on, if it is lost in this update. */
 export function lastCallOf(uuid: string, { changes }: ClusterUpdate): Instant | undefined {
   return changes.find((each) => each.lastCallAt && uuidOfChange(each) === uuid)?.lastCallAt;
+}
+
+/** Whether this change finds a listed leader silent that has never been heard. */
+export function wasNeverHeard({ before, after }: ClusterChange): boolean {
+  return before?.role === "leader" && after?.isUnheard === true && isSilentLeader(after);
 }
 
 export function uuidOfChange({ before, after }: ClusterChange): string {

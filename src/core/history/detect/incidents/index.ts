@@ -17,6 +17,7 @@ export {
   type IncidentDetector,
   LATE_ROLE_MS,
   uuidOfChange,
+  wasNeverHeard,
   type Pause,
   type TimeSpan,
 } from "./incident-detector.ts";
@@ -29,7 +30,13 @@ export { isJoin, memberIncident } from "./kinds/member-event.ts";
 export { type ProblemIncident, isProblem, problemIncident, worstProblem } from "./kinds/problem.ts";
 export type { SnapshotIncident } from "./kinds/snapshot.ts";
 export { LEADERSHIPS_LIMIT, type Leadership, Leaderships } from "./leaderships.ts";
-export { LOSS_TEXTS, beginsElection, deposalText, lossSummary } from "./leader-loss.ts";
+export {
+  LOSS_TEXTS,
+  beginsElection,
+  hasOutlived,
+  deposalText,
+  lossSummary,
+} from "./leader-loss.ts";
 export type { LeaderlessIncident } from "./leaderless-detector.ts";
 export { MemberRoles } from "./members.ts";
 export {
@@ -41,7 +48,7 @@ export {
   namesText,
   roundsToZero,
 } from "./phrases.ts";
-export { isOneChange } from "./kinds/two-leaders.ts";
+export { isOneChange, isSettled } from "./kinds/two-leaders.ts";
 export { beganWithClaimant } from "./kinds/leaderless.ts";
 export { settledAbsences } from "./settled-absences.ts";
 export type { LeaderLoss, LossRule, RoleEnd } from "./role-end.ts";

@@ -41,9 +41,15 @@ export function beginsElection(lost: LeaderLoss, origin: Origin | undefined): bo
   if (lost.lastCallAt !== undefined && lost.how === "went inactive") return true;
   const isPrompt = origin !== undefined && originTraits(origin).isDirect;
   if (!isPrompt || lost.isLate || lost.how === "went out of sight") return false;
+  if (lost.how === "was demoted") return false;
   if (lost.how !== "stepped down" || lost.transferredTo !== undefined) return true;
   // A leader of pfsd refuses candidates and stays, so they may have stood for a while.
   return lost.higherTerm !== undefined && !habitsOf(origin).votesOnlyAsCandidate;
+}
+
+/** A stream that goes on while its own member is silent is not that member's view. */
+export function hasOutlived(exporter: string | undefined, lost: LeaderLoss | undefined): boolean {
+  return lost?.how === "fell silent" && lost.uuid === exporter;
 }
 
 /** How a time without a leader began. */
@@ -238,6 +244,7 @@ export const LOSS_TEXTS: Readonly<Record<NodeLoss["how"], string>> = {
   "went inactive": "went down",
   "was cut off": "was cut off",
   "stepped down": "stepped down",
+  "was demoted": "was no longer listed as leader",
   "stopped answering": "stopped answering",
   "fell silent": "fell silent",
   "went out of sight": "was no longer known to lead",
@@ -248,6 +255,7 @@ export const LOSS_TEXTS: Readonly<Record<NodeLoss["how"], string>> = {
 
 const LOSS_STEPS = {
   "went inactive": { status: "inactive", does: "goes down" },
+  "was demoted": { status: "follower", does: "no longer leads" },
   "was cut off": { status: "leader", does: "is cut off" },
   "stopped answering": { status: "unknown", does: "does not answer" },
   "fell silent": { status: "unknown", does: "falls silent" },
@@ -270,7 +278,9 @@ export function lossSummary(
   if (deposedBy) {
     return `${nameOf(uuid)}, the leader, was deposed: ${deposalText(deposedBy, nameOf)}.`;
   }
-  if (how === "went out of sight") return `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`;
+  if (how === "went out of sight" || how === "was demoted") {
+    return `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`;
+  }
   if (wasFrozen) return `${nameOf(uuid)}, the leader, was frozen.`;
   if (isProbable) return `${nameOf(uuid)}, the leader, was probably cut off.`;
   return transferredTo === undefined
@@ -290,6 +300,8 @@ export function lossSentence(lost: LeaderLoss, story: SentenceContext): string {
     case "went out of sight":
     case "lost contact with the majority":
       return lossSummary(lost, nameOf);
+    case "was demoted":
+      return `${lossSummary(lost, nameOf)} ${CAUSE_UNKNOWN}`;
     case "left":
       return `${name} left the cluster while it was leader.`;
     case "was cut off":

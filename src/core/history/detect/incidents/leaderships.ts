@@ -6,13 +6,16 @@ import {
   awaitsRole,
   lastCallOf,
   uuidOfChange,
+  wasNeverHeard,
 } from "./incident-detector.ts";
 import {
   type ClusterChange,
   type ClusterNode,
   type HigherTerm,
+  isSilentLeader,
   isUnreachable,
   seesOnlyMinority,
+  silentSince,
 } from "../../../stream/cluster/index.ts";
 import { STAGGER_MS, originTraits } from "../../../stream/protocol/index.ts";
 
@@ -36,6 +39,8 @@ export interface Leadership {
   readonly wentDown?: true;
   /** The node was taken for silent before the end, but only its calls had ended. */
   readonly hadRested?: true;
+  /** A list ended it, and the node has not been heard since. Or it proved `silent` from `end` on. */
+  readonly demotion?: "unheard" | "silent";
   /** The reply with a higher term that ended it. */
   readonly deposedBy?: HigherTerm;
 }
@@ -66,6 +71,8 @@ export class Leaderships {
   readonly #foundClaiming = new Set<string>();
   /** The last follower that sent a leader's messages before it reported that role, and when. */
   #awaited: { readonly uuid: string | undefined; readonly at: Instant } | undefined;
+  /** The last demoted leader that ended its silence, and when. */
+  #heard: { readonly uuid: string; readonly at: Instant } | undefined;
   /** Whether the source was lost or silent just before this update. */
   #wasBlind = false;
 
@@ -94,6 +101,7 @@ export class Leaderships {
     for (const change of changes) {
       if (leavesLastLeaderBehind(change)) this.#confirmEnd(uuidOfChange(change));
       if (change.ledUntil !== undefined) this.#prolong(uuidOfChange(change), change.ledUntil);
+      this.#noteDemotion(change);
     }
 
     for (const uuid of canLead ? members.leaders : []) {
@@ -140,7 +148,9 @@ export class Leaderships {
     const end = instant(Math.max(leadership.begin, lastCallOf(uuid, update) ?? update.at));
     const node = members.get(uuid);
     const term = node?.raft?.term;
-    if (node?.hearsay !== undefined) {
+    if (this.#wasOnlyListed(leadership, update)) {
+      this.#open.delete(uuid);
+    } else if (node?.hearsay !== undefined) {
       this.#end({
         ...leadership,
         end: instant(Math.max(leadership.begin, node.hearsay.since)),
@@ -187,11 +197,20 @@ export class Leaderships {
     }
   }
 
+  /** Whether it was found beside its successor, and proves to have been silent all along. */
+  #wasOnlyListed({ uuid, begin, beganUnseen }: Leadership, { changes }: ClusterUpdate): boolean {
+    if (!beganUnseen || !changes.some((each) => each.after?.uuid === uuid && wasNeverHeard(each))) {
+      return false;
+    }
+    return [...this.#open.values()].some((each) => each.uuid !== uuid && each.begin === begin);
+  }
+
   #begin(uuid: string, update: ClusterUpdate): void {
     const { at, members } = update;
     const lastTerm = this.#unresigned.get(uuid);
     const term = members.get(uuid)?.raft?.term ?? lastTerm;
-    const hasReturned = this.#unresigned.has(uuid) && term === (lastTerm ?? term);
+    const hasReturned =
+      (this.#unresigned.has(uuid) && term === (lastTerm ?? term)) || this.#hasThawed(uuid, update);
     const continues = hasReturned && this.#continuesLast(uuid, update);
     const beganUnseen = this.#mayHaveLedEarlier(uuid, hasReturned, update);
 
@@ -212,6 +231,16 @@ export class Leaderships {
     this.#unresigned.set(uuid, term);
     this.#foundClaiming.delete(uuid);
     if (!hasReturned) this.elected += 1;
+  }
+
+  /** A silent leader that a list has demoted knows nothing of that, and wakes up beside its successor. */
+  #hasThawed(uuid: string, { at, changes }: ClusterUpdate): boolean {
+    const before = findNodeBefore(uuid, changes);
+    if (before?.role !== "follower" || this.#open.size === 0) return false;
+    if (before.isInactive) return !before.raft && this.#ended.some((each) => each.uuid === uuid);
+
+    const hasJustSent = this.#heard?.uuid === uuid && at - this.#heard.at <= LATE_ROLE_MS;
+    return hasJustSent || silentSince(before) !== undefined;
   }
 
   /** Whether a leader that has returned led all along, and the source had only lost sight of it. */
@@ -296,6 +325,32 @@ export class Leaderships {
     if (last === undefined) return;
     const { cutOff: _cutOff, endedUnseen: _unseen, ...rest } = last;
     this.#ended[index] = { ...rest, end, hadRested: true };
+  }
+
+  /** Notes what has become known of a leader that is listed as a follower. */
+  #noteDemotion({ at, before, after }: ClusterChange): void {
+    if (!before || !after || after.isInactive || isSilentLeader(after)) return;
+    if (!(before.isUnheard ?? after.isUnheard)) return;
+    if (silentSince(before) !== undefined && !after.isUnheard) {
+      this.#heard = { uuid: after.uuid, at };
+    }
+
+    const index = this.#ended.findLastIndex(({ uuid }) => uuid === after.uuid);
+    const last = this.#ended[index];
+    if (last === undefined || last.demotion === "silent") return;
+
+    const since = before.role === "follower" && !before.hearsay ? silentSince(after) : undefined;
+    if (since !== undefined) {
+      const { hadRested: _, ...rest } = last;
+      this.#ended[index] = {
+        ...rest,
+        end: instant(Math.max(last.begin, since)),
+        demotion: "silent",
+      };
+    } else {
+      const { demotion: _, ...rest } = last;
+      this.#ended[index] = after.isUnheard ? { ...rest, demotion: "unheard" } : rest;
+    }
   }
 
   #end(leadership: Leadership): void {

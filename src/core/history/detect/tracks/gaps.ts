@@ -1,7 +1,12 @@
 /** The times without a connection. */
 import type { Instant } from "../../../base/index.ts";
 import { REACTION_MS } from "../../../stream/protocol/index.ts";
-import type { ClusterUpdate, GapChanges, Incident } from "../incidents/index.ts";
+import {
+  type ClusterUpdate,
+  type GapChanges,
+  type Incident,
+  wasNeverHeard,
+} from "../incidents/index.ts";
 
 /** Incidents go on through a gap up to this long, if the cluster is the same on both sides. */
 export const SHORT_GAP_MS = 10_000;
@@ -41,8 +46,9 @@ export class Gaps {
 
   /** Notes in the last gap whether the new connection shows the cluster as it was, or what differs. */
   compare(update: ClusterUpdate): void {
-    if (this.#open !== undefined) return;
+    if ((this.#open ?? this.#afterEnd) !== undefined) return;
     this.#withdrawDepartures(update);
+    this.#noteSuccessor(update);
 
     const comparison = this.#comparison;
     if (comparison === undefined) return;
@@ -71,12 +77,25 @@ export class Gaps {
     this.#ended.push(isSame ? gap : { ...gap, changes: { ...changes, left } });
   }
 
+  /** A new connection may list the old leader beside the new one, until only one of them is heard. */
+  #noteSuccessor({ at, changes, members: { leaders, nodes } }: ClusterUpdate): void {
+    const { end = -Infinity, changes: known } = this.#ended.at(-1) ?? {};
+    if (at - end > REACTION_MS || leaders.size !== 1 || !changes.some(wasNeverHeard)) return;
+
+    const [leader = ""] = leaders;
+    const { changedAt = -Infinity, isFirstSight } = nodes.get(leader) ?? {};
+    if (isFirstSight && changedAt >= end) {
+      this.#amendLast({ changes: { joined: [], left: [], ...known, leader } });
+    }
+  }
+
   #amendLast(fields: Pick<Gap, "changes" | "isUnchanged">): void {
     const gap = this.#ended.pop();
     if (gap !== undefined) this.#ended.push({ ...gap, ...fields });
   }
 
-  noteStreamEnd(seq: number, at: Instant): void {
+  noteStreamEnd(seq: number, at: Instant, comparison: Comparison): void {
+    if (this.#open === undefined) this.#comparison = comparison;
     this.#afterEnd = { type: "gap", seq, begin: at };
   }
 
@@ -113,7 +132,7 @@ export class Gaps {
     this.#openedAt = at;
 
     // A gap of no length is none: an exporter's past has filled it.
-    if (this.#open === undefined || at === this.#open.begin) this.#comparison = undefined;
+    if (gap === undefined || at === gap.begin) this.#comparison = undefined;
     this.#open = undefined;
     if (gap === undefined || at === gap.begin) return;
 

@@ -24,6 +24,8 @@ interface Silence {
 const SILENCES_LIMIT = 10_000;
 
 export class Silences {
+  /** The last silence is a lag that goes on, so the present is dated late too. */
+  isBehind = false;
   readonly #list: Silence[] = [];
 
   /** The silences as gaps, each until its last late change. They get no cards. */
@@ -71,7 +73,8 @@ export class Silences {
     const { type, begin, end, cutOff } = incident;
     if (type === "gap") return incident;
     const cause = this.#findCause(begin);
-    const isEndLate = end !== undefined && cutOff !== true && this.before(end) !== undefined;
+    const isEndLate =
+      end === undefined ? this.isBehind : cutOff !== true && this.before(end) !== undefined;
     const bounded = isEndLate ? { ...incident, endedUnseen: true } : incident;
     if (cause === undefined) return bounded;
 
@@ -92,6 +95,7 @@ export class Silences {
     const ended = this.#countEndedBy(at);
     const lasting = this.#list[ended];
     if (lasting?.isLag === true && lasting.begin < at) return lasting;
+    if (lasting === undefined && this.isBehind) return this.#list.findLast(({ isLag }) => isLag);
 
     const silence = this.#list[ended - 1];
     if (silence === undefined) return undefined;

@@ -40,6 +40,7 @@ export function mayExplain(incident: Incident, next: Incident, place: number): b
 /** A member that is missed for a moment, or only by a follower, gets no card for that alone. */
 export function isTrifle(incident: Incident): boolean {
   if (incident.type !== "absence") return false;
-  const { how, begin, end = Infinity, isHearsay } = incident;
-  return isHearsay || (how === "unreachable" && end - begin < STAGGER_MS);
+  const { how, begin, end = Infinity, isHearsay, wasReplacedBefore, demotedAt } = incident;
+  if (how === "silent" && end === demotedAt) return true;
+  return (isHearsay && !wasReplacedBefore) || (how === "unreachable" && end - begin < STAGGER_MS);
 }

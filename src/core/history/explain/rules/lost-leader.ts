@@ -199,6 +199,20 @@ export function tooFewAnswers(
   return { uuid: before.uuid, how: "lost contact with the majority", at: lack.begin, isLate: true };
 }
 
+/** A list can't show that a leader stepped down: that takes a later sign of life, or a handover. */
+export function onlyListed(
+  incident: ElectionIncident,
+  { before: { uuid, demotion, end } }: LossEvidence,
+): LeaderLoss | undefined {
+  const lost = observedLoss(incident);
+  const isUnexplained = lost?.how === "stepped down" && lost.uuid === uuid && !lost.transferredTo;
+  const isOnlyWin = incident.type === "win" && lost === undefined;
+  if (demotion === "silent" && end !== undefined && (isUnexplained || isOnlyWin)) {
+    return { uuid, how: "fell silent", at: end, lastCallAt: end };
+  }
+  return demotion && isUnexplained ? { ...lost, how: "was demoted" } : undefined;
+}
+
 /** While an old leader that is cut off claims to lead, the fall of its successor is no incident. */
 export function deposedBesideOldLeader(
   incident: ElectionIncident,

@@ -44,7 +44,7 @@ export function isUrgent(alarm: Alarm): boolean {
  */
 export function alarmText(alarm: Alarm, now: Instant, nameOf: NameOfUuid): AlarmText {
   const lasted = formatWholeSeconds(incidentDuration(alarm, now));
-  const span = lasted === "" ? "" : ` for ${lasted}`;
+  const span = lasted === "" || alarm.endedUnseen ? "" : ` for ${lasted}`;
   return kindOf(alarm).alarm?.text(alarm, span, nameOf) ?? { title: "", advice: "" };
 }
 

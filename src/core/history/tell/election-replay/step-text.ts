@@ -149,6 +149,7 @@ function verbOf({ before, after }: ChangeRecord): string {
   if (after.role === "leader") return "claims to lead";
   if (isCandidate(after)) return `is a ${after.role}`;
 
+  if (after.isUnheard) return "no longer leads";
   return was.role === "leader" ? "steps down" : "follows";
 }
 

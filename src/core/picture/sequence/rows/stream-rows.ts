@@ -415,7 +415,8 @@ function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
   }
 
   let text =
-    statusChangeText(status, was) ?? (status === "follower" ? "follows" : statusText(status));
+    statusChangeText(status, was, !after.isUnheard) ??
+    (status === "follower" ? "follows" : statusText(status));
   if (term !== undefined) text = `${status === "leader" ? "leads" : "candidate,"} term ${term}`;
 
   // After a lost connection we don't know when the status changed, so say “now …” instead of naming

@@ -124,7 +124,8 @@ function observedElections(
       const candidacies = "candidacies" in incident ? incident.candidacies : [];
       const group = { incidents: [incident], begin, end };
       const isVague =
-        lost === undefined || lost.how === "stepped down" || lost.how === "went out of sight";
+        lost === undefined ||
+        ["stepped down", "was demoted", "went out of sight"].includes(lost.how);
       const isKnown = !isVague || "transferredTo" in (lost ?? incident);
 
       return {

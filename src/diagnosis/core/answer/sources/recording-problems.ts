@@ -2,6 +2,7 @@
 import { listOf, plural } from "../../../../core/base/index.ts";
 import { safeStep } from "../../../../core/problems/index.ts";
 import { problemSetupOf, streamProblems } from "../../../../core/history/intake/index.ts";
+import { isSettled } from "../../../../core/history/detect/incidents/index.ts";
 import { isMemberCode } from "../../../../core/history/detect/tracks/index.ts";
 import { isLearner } from "../../../../core/stream/cluster/index.ts";
 import {
@@ -61,11 +62,17 @@ function reportedProblems(recording: RecordingHistory, clock: AnswerClock): read
 
 function observedProblems(recording: RecordingHistory, { time }: AnswerClock): readonly Problem[] {
   const { history, findings, nameOf, end } = recording;
-  const { cluster } = history.observer;
+  const { cluster, messageCounts } = history.observer;
   const { incidents, absences } = history.read();
   findings.scan(end);
   findings.detectors.splits.search(cluster, end);
-  const past = { incidents, absences: absences.list, leaderships: leadershipsIn(recording) };
+  // Without any events, nothing would settle a doubt about two listed leaders.
+  const settled = messageCounts.hasEvents ? incidents.filter(isSettled) : incidents;
+  const past = {
+    incidents: settled,
+    absences: absences.list,
+    leaderships: leadershipsIn(recording),
+  };
   return streamProblems(findings, past, cluster, problemSetupOf(cluster, nameOf, time));
 }
 

@@ -42,7 +42,7 @@ export function namesOf(members: readonly string[], nameOf: NameOf): string {
   return members.length > NAMED_LIMIT ? `${members.length} members` : listOf(members.map(nameOf));
 }
 
-/** A sentence on what “Healthy” could not check. Undefined if the stream had all the evidence. */
+/** Says what “Healthy” could not check. Undefined if the stream had all the evidence. */
 export function uncheckedText(
   remarks: Remarks,
   voters: number,
@@ -57,9 +57,14 @@ export function uncheckedText(
     withoutLog.length > 0 ? `the ${plural(withoutLog.length, "log")} of ${of(withoutLog)}` : [],
     isBacklogUnchecked ? "the leader's indexes" : [],
   ].flat();
-  if (lacking.length === 0) return undefined;
 
-  return `Replication was not checked in full: the stream doesn't show ${listOf(lacking)}.`;
+  // A leader whose disk hangs looks sound until the next write.
+  const notes = [
+    remarks.isIdle && "No write was seen.",
+    lacking.length > 0 &&
+      `Replication was not checked in full: the stream doesn't show ${listOf(lacking)}.`,
+  ];
+  return notes.filter(Boolean).join(" ") || undefined;
 }
 
 /** A note that the record of committed entries (the ledger) was reset, if it was. */
