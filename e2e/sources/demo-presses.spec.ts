@@ -59,6 +59,7 @@ test("keys act on the live cluster only while it is on the screen", async ({ pag
   await pressAll(page, "cuxhw");
   await expect(page.getByText(demoText.notLive)).toBeVisible();
   await page.getByRole("button", { name: timeText.goLive }).first().click();
+  expect(await page.getByText(demoText.notLive).count()).toBe(0);
   await expectOnlyPosted(page);
 
   for (const view of ["Shift+P", "s"]) {

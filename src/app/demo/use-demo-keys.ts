@@ -1,7 +1,16 @@
 /** The demo's keyboard shortcuts: one for each action, and Escape to clear the selection. */
+import { useEffect } from "react";
 import type { DemoAction } from "../../core/stream/protocol/index.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
-import { TEXT_FIELDS, useActions, useKeyDown, useKeys, usePage } from "../ui/page/index.ts";
+import type { AppState } from "../store/index.ts";
+import {
+  TEXT_FIELDS,
+  useActions,
+  useAppStore,
+  useKeyDown,
+  useKeys,
+  usePage,
+} from "../ui/page/index.ts";
 import { demoText } from "./demo.text.ts";
 
 /** The bar of buttons while it acts on a selected member or link, and the table of requests. */
@@ -27,6 +36,12 @@ function useEscapeToDeselect(): void {
   });
 }
 
+/** The advice to go back to live ends when it has been followed. */
+function isRefusalOutdated({ notice, time, slowMotion }: AppState): boolean {
+  if (notice === demoText.notLive) return time === undefined;
+  return notice === demoText.inSlowMotion && slowMotion === undefined;
+}
+
 /**
  * Calls `press` for an action's key, wherever the focus is, except in a text field. `useKeys` also
  * ignores all keys while a menu or a dialog is open. The actions change the live cluster, so their
@@ -35,6 +50,12 @@ function useEscapeToDeselect(): void {
 export function useDemoKeys(press: (action: DemoAction) => void): void {
   const { store } = usePage();
   useEscapeToDeselect();
+
+  const isOutdated = useAppStore(isRefusalOutdated);
+  useEffect(() => {
+    if (isOutdated) store.getState().dismissNotice();
+  }, [store, isOutdated]);
+
   useKeys(DEMO_KEYS, isInScope, (action) => {
     const { slowMotion, time, showNotice } = store.getState();
     if (action === undefined) return false;

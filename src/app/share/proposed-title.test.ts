@@ -36,6 +36,13 @@ describe("the proposed title", () => {
     );
   });
 
+  test("doesn't say that a frozen leader went down", () => {
+    const lost = { uuid: "4", how: "went inactive", isFrozen: true } as const;
+    expect(incidentTitle(timeRange, [{ ...card, incidents: [{ ...outage, lost }] }], nameOf)).toBe(
+      "node-4 was frozen: no leader for 3.7 s",
+    );
+  });
+
   test("says that the lead was handed over", () => {
     const lost = { uuid: "4", how: "stepped down", transferredTo: "2" } as const;
     expect(incidentTitle(timeRange, [{ ...card, incidents: [{ ...outage, lost }] }], nameOf)).toBe(

@@ -1,6 +1,6 @@
 /** Proposes a title for a shared time range: an incident in that range, or else who leads. */
 import { separateGaps } from "../../core/history/explain/index.ts";
-import { LOSS_TEXTS, type NameOfUuid } from "../../core/history/detect/incidents/index.ts";
+import { type NameOfUuid } from "../../core/history/detect/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 import { type Session, type AppState, sessionHistory } from "../store/index.ts";
@@ -8,6 +8,7 @@ import { featuredCard } from "./featured-incident.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
+import { lossText } from "../store/loss.text.ts";
 
 /** Returns the proposed title. `state` is the app's state at the instant that the image shows. */
 export function proposedTitle(
@@ -40,12 +41,12 @@ export function incidentTitle(
     card?.incidents.flatMap((each) => (each.type === "leaderless" && each.lost) || []) ?? [];
   if (card === undefined || lost === undefined) return card?.title;
 
-  const { uuid, how, transferredTo } = lost;
+  const { uuid, transferredTo } = lost;
   if (transferredTo !== undefined) {
     return `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}`;
   }
 
   // Lowercasing is safe, because an outage's title never begins with a node's name.
   const title = card.title.charAt(0).toLowerCase() + card.title.slice(1);
-  return `${nameOf(uuid)} ${LOSS_TEXTS[how]}: ${title}`;
+  return `${nameOf(uuid)} ${lossText(lost)}: ${title}`;
 }

@@ -1,6 +1,5 @@
 /** The summary's sentences about elections: how the leader was elected, or who is a candidate. */
 import type { Instant } from "../../core/base/index.ts";
-import { LOSS_TEXTS } from "../../core/history/detect/incidents/index.ts";
 import { quoteCandidate } from "../../core/history/tell/election-replay/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { formatColumnAge } from "../store/format.text.ts";
@@ -17,6 +16,7 @@ import {
 import { FRESH_MS } from "./reading-time.ts";
 import { isFromLogs } from "../../core/stream/cluster/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
+import { lossText } from "../store/loss.text.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -49,7 +49,7 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
 
   if (lost === undefined) return { ...told, rest: `${when}.` };
   const who = lost.uuid === winner ? "it" : nameOf(lost.uuid);
-  const how = lost.transferredTo === winner ? text.handedOver : LOSS_TEXTS[lost.how];
+  const how = lost.transferredTo === winner ? text.handedOver : lossText(lost);
   const old = cluster.nodes.get(lost.uuid);
   const isBack = old !== undefined && !old.isInactive && old.role !== "unknown";
   const wentDown = lost.how === "went inactive" && lost.transferredTo !== winner;

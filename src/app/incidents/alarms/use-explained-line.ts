@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import type { Instant } from "../../../core/base/index.ts";
 import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/tell/alarms/index.ts";
-import { LOSS_TEXTS, kindOf } from "../../../core/history/detect/incidents/index.ts";
+import { kindOf } from "../../../core/history/detect/incidents/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { lineWithShortNames, useStatusLine } from "../../ui/use-status-line.ts";
 import type { Connection, Session, AppState } from "../../store/index.ts";
@@ -11,6 +11,7 @@ import { memberNames } from "../../ui/session-history.ts";
 import { useAlarmText, useAlarms } from "./alarm-monitor.ts";
 import { leaderLoss } from "./alarm-past.ts";
 import type { StatusLine } from "../../ui/status/index.ts";
+import { lossText } from "../../store/loss.text.ts";
 
 export interface ExplainedLine extends StatusLine {
   /** The title of a warning about recurring trouble, such as a node that keeps going down. */
@@ -69,9 +70,9 @@ export function isWarning(alarm: Alarm): boolean {
 export function describeLeaderLoss(session: Session, cluster: AppState["cluster"]): string {
   const lost = leaderLoss(session, session.playheadTime());
   if (lost === undefined) return "";
-  const { uuid, how, transferredTo } = lost;
+  const { uuid, transferredTo } = lost;
   const nameOf = memberNames(session, cluster);
   return transferredTo === undefined
-    ? `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`
+    ? `${nameOf(uuid)} ${lossText(lost)}.`
     : alarmsText.handsOver(nameOf(uuid), nameOf(transferredTo));
 }

@@ -30,6 +30,7 @@ export interface NoticesActions {
   setOffer: (offer: Offer | undefined) => void;
   setAdvice: (advice: string | undefined) => void;
   showNotice: (notice: string) => void;
+  dismissNotice: () => void;
   /** Sets the hint. `undefined` clears it, unless another picture has set it since. */
   setHint: (picture: Picture, text: string | undefined) => void;
   announce: (sentence: string) => void;
@@ -59,6 +60,7 @@ export const createNoticesSlice: Slice<NoticesState & NoticesActions> = (set, ge
       noticeTimer = setTimeout(() => set({ notice: undefined }), NOTICE_MS);
       set({ notice });
     },
+    dismissNotice: () => set({ notice: undefined }),
     setHint(picture, text) {
       const { hint } = get();
       if (text === hint?.text) return;

@@ -11,10 +11,15 @@ const PLAIN = /^(?:\p{L}+(?:['’-]\p{L}+)*'?|\d+(?:[,:-]\d+)*(?:\.\d+)?|[…±%
 /** Splits off the punctuation around a word, which stays outside its code span. */
 const PARTS = /^([("“]*)(.*?)((?:'s)?[.,:;?)"”]{0,4})$/su;
 
-/** Like `PARTS`, but a word keeps the bracket that closes its own, as in `db (eu)`. */
+/** Like `PARTS`, but a word keeps the bracket or quotation mark that closes its own: `db (eu)`. */
 function splitPunctuation(text: string): readonly string[] {
   const [, before = "", word = "", after = ""] = PARTS.exec(text) ?? [];
-  const own = word.lastIndexOf("(") > word.lastIndexOf(")") ? after.indexOf(")") + 1 : 0;
+  const closing = [
+    word.lastIndexOf("(") > word.lastIndexOf(")") && ")",
+    word.lastIndexOf("“") > word.lastIndexOf("”") && "”",
+    word.split('"').length % 2 === 0 && '"',
+  ];
+  const own = Math.max(...closing.map((mark) => (mark ? after.indexOf(mark) + 1 : 0)));
   return [before, word + after.slice(0, own), after.slice(own)];
 }
 
