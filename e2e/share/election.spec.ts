@@ -100,6 +100,50 @@ for (const hasExtensions of [false, true]) {
   });
 }
 
+test("an election opens on itself, although it ended a longer outage right after another", async ({
+  page,
+  context,
+  raftglass,
+  exporter,
+  another,
+}) => {
+  const elections = new Elections(5, false);
+  const elect = (winner: number, voters: readonly number[]) => [
+    ...elections.stand(winner),
+    ...voters.flatMap((voter) => [later(300), ...elections.grant(voter, winner)]),
+    elections.become(winner, "leader"),
+  ];
+
+  exporter.greeting = [elections.calm()];
+  await raftglass.open(exporter.address);
+  await expect(raftglass.health).toContainText("node-1 leads");
+  exporter.send(...beats(1, 4), elections.become(1, "inactive"), ...elections.wait());
+  exporter.send(...elect(2, [3, 4]), ...beats(2, 4), elections.become(2, "inactive"));
+
+  // node-3 goes down within 2 s of its win, and leaves no majority until node-1 is back.
+  exporter.send(...elections.wait(), ...elect(3, [4, 5]), ...beats(3, 1.5));
+  exporter.send(
+    elections.become(3, "inactive"),
+    ...Array.from({ length: 20 }, () => elections.wait()).flat(),
+  );
+  exporter.send(elections.become(1, "follower"), ...elect(4, [1, 5]), ...beats(4, 4));
+  await expect(sentenceOf(page)).toContainText("node-4 was elected");
+
+  const { titles } = shareText.timeRange;
+  await (await share(page)).getByRole("button", { name: titles.election }).click();
+  await another.page.goto(await copiedLink(page));
+  const { download } = await saved(page, "replay");
+
+  for (const opened of [another, await replayed(context, download)]) {
+    await expect(sentenceOf(opened.page)).toContainText("node-4 was elected");
+    expect(await opened.isPaused()).toBe(true);
+    await playButton(opened.page).press("Home");
+    await expect(opened.health).toContainText("node-3 leads");
+    await opened.summary.getByRole("button", { name: summaryText.watchShared.full }).click();
+    await expect(opened.page.getByText("How node-4 was elected").first()).toBeAttached();
+  }
+});
+
 test("a replay file that was saved in slow motion opens at that step", async ({
   page,
   context,

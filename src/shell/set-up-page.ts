@@ -37,7 +37,7 @@ export function setUpPage(app: RunningApp): void {
   const saved = document.querySelector<HTMLScriptElement>('script[type="application/x-ndjson"]');
   followReplayLinks(app, saved?.dataset["query"]);
   // An embedded page may have no button to play with.
-  if (!isEmbedded) openSharedAtIncident(store);
+  if (!isEmbedded) openSharedAtIncident(store, saved?.dataset["query"]);
 
   if (saved !== null) {
     void actions.openRecording(saved.dataset["title"] ?? "a recording", saved.text);

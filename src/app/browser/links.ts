@@ -25,6 +25,14 @@ export function withRecording(href: string, compressed: string): string {
   return address.href;
 }
 
+/**
+ * Reads `?won=` in a link that holds its recording: when the election that it is about was won, in
+ * milliseconds from the recording's beginning.
+ */
+export function wonAtIn(query: string): number | undefined {
+  return Number(new URLSearchParams(query).get("won")) || undefined;
+}
+
 /** One item of a lecture: a lesson's step, such as "election/votes", or a simulation run. */
 export type LectureItem = string | { readonly run: string };
 

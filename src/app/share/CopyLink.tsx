@@ -3,21 +3,19 @@
  * too long for a link.
  */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
-import { isLoopbackUrl, serverFacts } from "../sources/index.ts";
+import { isLoopbackUrl } from "../sources/index.ts";
 import { shareText } from "./export.text.ts";
 import { copyText } from "../ui/copy-text.ts";
 import { copyLater } from "./copy-later.ts";
 import { usePage, useAppStore, useSampled } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
-import { readMetaTag, withParameters } from "../browser/index.ts";
+import { withParameters } from "../browser/index.ts";
 import { withEachRun, withRun } from "../browser/links.ts";
 import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
-import { captureOf } from "../capture/capture.ts";
 import { type TextChoice, forOthers } from "./for-others.ts";
 import type { ShareInput } from "./save-files.ts";
-import { sharedReplayParameters } from "../slow-motion/index.ts";
-import { type AppState, watchedUrl } from "../store/index.ts";
-import { type LinkPage, linkPage } from "./link-page.ts";
+import { type LinkPage, linkPageOf } from "./link-page.ts";
+import { openingParameters, sharedExcerpt } from "./shared-excerpt.ts";
 import { ShareIcon } from "./ShareIcon.tsx";
 
 const text = shareText.link;
@@ -106,20 +104,6 @@ function useLinkPage(): LinkPage {
   return { href, isDown };
 }
 
-function linkPageOf(state: AppState): LinkPage {
-  const { href } = window.location;
-  const isOfDaemon = readMetaTag("raftglass-server") === "daemon";
-  const observer = state.session?.journal.observer;
-
-  return linkPage({
-    href,
-    served: isOfDaemon ? serverFacts().exporter : undefined,
-    watched: watchedUrl(state),
-    listed: observer?.cluster.origin?.exporters ?? [],
-    isConnected: observer?.status?.type === "open",
-  });
-}
-
 type SharedLink =
   /** The page was opened from a local file, so a link to it would work for nobody else. */
   | { readonly type: "impossible" }
@@ -145,7 +129,7 @@ const PENDING: SharedLink = { type: "pending" };
  * every second.
  */
 export function useLink(
-  shared: Pick<ShareInput, "session" | "timeRange" | "title" | "goesOn"> & TextChoice,
+  shared: Pick<ShareInput, "session" | "timeRange" | "title" | "goesOn" | "wonAt"> & TextChoice,
 ): SharedLink {
   const { session, timeRange, title, goesOn, keepsTexts } = shared;
   const { store } = usePage();
@@ -164,7 +148,7 @@ export function useLink(
     if (fullEventLog.seqAt(to) - fullEventLog.seqAt(from) > MESSAGES_LIMIT) {
       return { type: "too-long" };
     }
-    const excerpt = await captureOf(store).excerpt({ from, to, title, loops: true });
+    const excerpt = await sharedExcerpt({ ...shared, store }, true);
     if (excerpt === undefined) return PENDING;
     const link = await createExcerptLink(await forOthers(excerpt, shared), page);
     return sharedLink(link, excerpt.from);
@@ -202,7 +186,7 @@ export function useLink(
     ...link,
     href: withParameters(
       link.href,
-      sharedReplayParameters(store.getState(), link.from ?? 0, timeRange.to),
+      openingParameters(store.getState(), { ...timeRange, from: link.from ?? 0 }, shared.wonAt),
     ),
   };
 }

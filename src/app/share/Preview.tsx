@@ -6,14 +6,13 @@ import { shareText } from "./export.text.ts";
 import { sequenceSaver } from "../sequence/index.ts";
 import type { Instant } from "../../core/base/index.ts";
 import { electionImageState } from "./election-image.ts";
-import { settlingElection } from "./featured-incident.ts";
 import { instantInIncident } from "./time-range.ts";
 import type { AppState, AppStore } from "../store/index.ts";
 import { appStateAt } from "../playback/index.ts";
 import { usePage } from "../ui/page/index.ts";
 import { drawImage, stateOfImage } from "./save-images.ts";
 import type { ShareInput } from "./save-files.ts";
-import { type ChosenTimeRange, openedCard } from "./use-time-range.ts";
+import { type ChosenTimeRange, chosenElection, openedCard } from "./use-time-range.ts";
 
 /** A delay before drawing, so that typing a title stays fast. */
 const FIRST_MS = 100;
@@ -98,7 +97,7 @@ function imageStateGetter(store: AppStore, chosen: Omit<ChosenTimeRange, "names"
 
     const inView = session.playheadTime();
     const card = name === "incident" ? openedCard(state, session) : undefined;
-    const election = chosen.election ?? (card && settlingElection(card, to));
+    const election = chosenElection(state, chosen);
 
     if (election?.to !== undefined) {
       const isPausedInIt =

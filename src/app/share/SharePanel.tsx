@@ -43,8 +43,9 @@ export function SharePanel({ stage }: { stage: Stage | undefined }) {
     element?.focus();
 
     const onKeyDown = (event: KeyboardEvent): void => {
-      const isInMenu = event.target instanceof Element && event.target.closest("[role=menu]");
-      if (event.key !== "Escape" || isInMenu) return;
+      const isAbove =
+        event.target instanceof Element && event.target.closest("[role=menu], dialog");
+      if (event.key !== "Escape" || isAbove) return;
       event.preventDefault();
       event.stopPropagation();
       actions.setSharing(false);
@@ -91,8 +92,8 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const isRun = session.controls !== undefined;
   const keepsTexts = wantsTexts || isRun;
   const [cut, onCut] = useState<string | undefined>(undefined);
-  const { goesOn } = timeRange;
-  const link = useLink({ session, timeRange: range, title, goesOn, keepsTexts, onCut });
+  const { goesOn, wonAt } = timeRange;
+  const link = useLink({ session, timeRange: range, title, goesOn, wonAt, keepsTexts, onCut });
 
   // Keep the composer, because it remembers what it has read of the event log.
   const pageLayout = useCallback(() => stage?.layout, [stage]);
@@ -113,6 +114,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
     name,
     timeRange: range,
     goesOn,
+    wonAt,
     keepsTexts,
     onCut,
   };
@@ -148,6 +150,11 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         isBusy={jobs.isBusy}
         onReplay={saveReplayFile}
       />
+      {!keepsTexts && cut !== undefined && (
+        <p className="share-cut small" role="note">
+          {cut}
+        </p>
+      )}
       {mayHoldBackFiles() && <p className="small muted">{shareText.mayAsk}</p>}
       <FileButtons
         shared={shared}
@@ -157,11 +164,6 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         onReplay={saveReplayFile}
       />
       <Progress jobs={jobs} />
-      {!keepsTexts && cut !== undefined && (
-        <p className="share-cut small" role="note">
-          {cut}
-        </p>
-      )}
       <p className="small muted">
         {isRun ? shareText.link.holdsRun : shareText.link.holds(keepsTexts)}
       </p>

@@ -32,6 +32,24 @@ export function middleOfIncident(card: Episode, last: Instant): Instant {
 }
 
 /**
+ * The instant at which to show the election that was won at about `wonAt`: just after its win, and
+ * before the next one begins.
+ */
+export function instantAfterWin(
+  elections: readonly Election[],
+  wonAt: number,
+  last: Instant,
+): Instant | undefined {
+  const [won] = elections
+    .flatMap(({ winner, to }) => (winner === undefined || to === undefined ? [] : to))
+    .toSorted((a, b) => Math.abs(a - wonAt) - Math.abs(b - wonAt));
+  if (won === undefined) return undefined;
+
+  const next = elections.find(({ from }) => from > won)?.from ?? Infinity;
+  return instant(Math.min(last, won + SETTLED_MS, (won + next) / 2));
+}
+
+/**
  * The instant at which the page's sentence tells of a card's incident: just after the election that
  * settled it, or else while it lasts.
  */

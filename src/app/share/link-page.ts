@@ -2,7 +2,9 @@
  * Chooses which server's page a shared link opens. The daemon that served this page may have died,
  * so the link points to the member that is being watched now.
  */
-import { exportersIn } from "../sources/index.ts";
+import { readMetaTag } from "../browser/index.ts";
+import { exportersIn, serverFacts } from "../sources/index.ts";
+import { type AppState, watchedUrl } from "../store/index.ts";
 
 export interface LinkPage {
   /** The page's URL, which anybody can open without a token. */
@@ -22,6 +24,20 @@ export interface LinkFacts {
    */
   readonly listed: readonly string[];
   readonly isConnected: boolean;
+}
+
+export function linkPageOf(state: AppState): LinkPage {
+  const { href } = window.location;
+  const isOfDaemon = readMetaTag("raftglass-server") === "daemon";
+  const observer = state.session?.journal.observer;
+
+  return linkPage({
+    href,
+    served: isOfDaemon ? serverFacts().exporter : undefined,
+    watched: watchedUrl(state),
+    listed: observer?.cluster.origin?.exporters ?? [],
+    isConnected: observer?.status?.type === "open",
+  });
 }
 
 export function linkPage({ href, served, watched, listed, isConnected }: LinkFacts): LinkPage {

@@ -5,17 +5,26 @@
 import type { Instant } from "../../core/base/index.ts";
 import { separateGaps } from "../../core/history/explain/index.ts";
 import { isFromLogs } from "../../core/stream/cluster/index.ts";
+import { readAddress } from "../browser/index.ts";
+import { wonAtIn } from "../browser/links.ts";
 import { isFirstCard } from "../incidents/cards/incident-cards.ts";
 import { whenRead } from "../slow-motion/index.ts";
 import { type AppStore, type Session, sessionHistory } from "../store/index.ts";
-import { featuredCard, tellingInstant } from "./featured-incident.ts";
+import { openOnElection } from "../summary/opening-election.ts";
+import { featuredCard, instantAfterWin, tellingInstant } from "./featured-incident.ts";
 
-export function openSharedAtIncident(store: AppStore): void {
+/** `savedQuery` is that of a replay file, which has no address of its own. */
+export function openSharedAtIncident(store: AppStore, savedQuery = ""): void {
   const seekToIncident = (session: Session): true => {
     const { time, slowMotion, sideBySide } = store.getState();
     // The viewer or the link may have chosen an instant while the recording was read.
     const isUntouched = time?.playing === true && (slowMotion ?? sideBySide) === undefined;
-    const at = isUntouched ? openingInstant(session) : undefined;
+    if (!isUntouched) return true;
+
+    const afterWin = namedElectionInstant(session, savedQuery);
+    if (afterWin !== undefined) openOnElection(session, afterWin);
+
+    const at = afterWin ?? openingInstant(session);
     if (at !== undefined) session.playhead?.seek(at);
     return true;
   };
@@ -24,6 +33,14 @@ export function openSharedAtIncident(store: AppStore): void {
     const isNew = session?.name !== before.session?.name;
     if (isNew && session?.name.type === "recording") whenRead(store, seekToIncident);
   });
+}
+
+/** Undefined unless the link or the replay file was made for an election. */
+function namedElectionInstant(session: Session, savedQuery: string): Instant | undefined {
+  const isInLink = readAddress().compressedRecording !== undefined;
+  const won = wonAtIn(isInLink ? window.location.search : savedQuery);
+  if (won === undefined || session.recording?.loops !== true) return undefined;
+  return instantAfterWin(sessionHistory(session).elections, won, session.liveTime());
 }
 
 /** Undefined for a recording that plays from its beginning. Only a shared time range loops. */

@@ -3,13 +3,11 @@
  * to the viewer.
  */
 import { SECRETS } from "../../core/stream/protocol/index.ts";
-import { START, instant, rewriteJson } from "../../core/base/index.ts";
+import { type Instant, START, instant, rewriteJson } from "../../core/base/index.ts";
 import { reportCsv, reportJson } from "../../core/history/tell/report/report.ts";
 import type { Layout } from "../../core/picture/layout/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { withParameters } from "../browser/index.ts";
-import { sharedReplayParameters } from "../slow-motion/index.ts";
-import { captureOf } from "../capture/capture.ts";
 import { type ImageComposer, createImageComposer } from "./image-scene.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { exportWithoutQuotes, incidentExportOf } from "./session-report.ts";
@@ -23,6 +21,7 @@ import { copyLater } from "./copy-later.ts";
 import { shareText } from "./export.text.ts";
 import { type ReplayRecording, createReplayPage } from "./page-file.ts";
 import { pageFileLoader, recordedRun, saveFile } from "./saving.ts";
+import { openingParameters, sharedExcerpt } from "./shared-excerpt.ts";
 import type { JobControl } from "./use-job.ts";
 
 /** Everything that is needed to create a shared file: the session, and the viewer's choices. */
@@ -39,6 +38,8 @@ export interface ShareInput extends TextChoice {
   readonly theme: ThemeName;
   readonly name: TimeRangeName;
   readonly timeRange: TimeRange;
+  /** When the election was won, if the time range was chosen for one. */
+  readonly wonAt: Instant | undefined;
   /** Whether the time range follows the live view, and so ends now. */
   readonly goesOn: boolean;
 }
@@ -82,7 +83,11 @@ export async function saveReplay(
   const recording = await recordingOf(shared, control, true);
   if (recording === undefined || control.signal.aborted) return undefined;
 
-  const parameters = sharedReplayParameters(state, recording.from, timeRangeOf(shared).to);
+  const parameters = openingParameters(
+    state,
+    { ...timeRangeOf(shared), from: recording.from },
+    shared.wonAt,
+  );
   const query = new URL(withParameters("file:///", parameters)).search;
   const page = await createReplayPage({ ...recording, query }, pageFileLoader(control.signal));
   return control.signal.aborted ? undefined : saveFile("raftglass-replay.html", page, "text/html");
@@ -134,7 +139,7 @@ async function recordingOf(
   control: JobControl,
   loops: boolean,
 ): Promise<(ReplayRecording & { readonly from: number }) | undefined> {
-  const { store, session, title, name } = shared;
+  const { session, title, name } = shared;
   const timeRange = timeRangeOf(shared);
   const run = session.controls && (await storedRun(session.controls, control));
   if (control.signal.aborted) return undefined;
@@ -145,7 +150,7 @@ async function recordingOf(
     return forOthers({ title, from, text: await stored.text() }, shared, control.signal);
   }
 
-  const excerpt = await captureOf(store).excerpt({ ...timeRange, title, loops }, run);
+  const excerpt = await sharedExcerpt({ ...shared, timeRange }, loops, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
 
   return forOthers(excerpt, shared, control.signal);

@@ -1,6 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { type Instant, instant } from "../../core/base/index.ts";
-import { instantInIncident, proposedTimeRange, timeRangesOf } from "./time-range.ts";
+import {
+  beforeElection,
+  instantInIncident,
+  proposedTimeRange,
+  timeRangesOf,
+} from "./time-range.ts";
 
 const span = (from: number, to: number) => ({ from: instant(from), to: instant(to) });
 
@@ -24,6 +29,24 @@ describe("what is shared", () => {
     const timeRanges = timeRangesOf({ ...MINUTE, incident: outage });
     expect(proposedTimeRange(timeRanges)).toBe("incident");
     expect(timeRanges.incident).toEqual(span(18_000, 25_700));
+  });
+
+  test("but nothing of the election before it", () => {
+    const elections = [span(15_000, 19_200), span(20_000, 23_700)];
+    expect(timeRangesOf({ ...MINUTE, election: outage, elections }).election).toEqual(
+      span(19_200, 25_700),
+    );
+  });
+
+  test.each([
+    [14_000, 14_000],
+    [19_100, 13_000],
+    [19_200, 19_200],
+    [23_000, 19_200],
+    [99_000, 69_000],
+  ])("a recording from %d ms begins at %d ms, so that it cuts no voting", (from, begins) => {
+    const elections = [span(15_000, 19_200), span(20_000, 23_700), span(30_000, 100_000)];
+    expect(beforeElection(instant(from), elections)).toBe(begins);
   });
 
   test("up to now, while the incident lasts", () => {

@@ -1,6 +1,6 @@
 /** Works out the time ranges that can be shared, and which of them to propose. */
 import { type Instant, clamp, instant } from "../../core/base/index.ts";
-import type { Episode } from "../../core/history/explain/index.ts";
+import type { Election, Episode } from "../../core/history/explain/index.ts";
 import { middleOfIncident } from "./featured-incident.ts";
 
 export interface TimeRange {
@@ -25,20 +25,26 @@ interface TimeRangeInput {
   readonly loop: TimeRange | undefined;
   readonly incident: { readonly begin: Instant; readonly end: Instant | undefined } | undefined;
   readonly election?: Interregnum | undefined;
+  /** All elections of the source, the oldest first. */
+  readonly elections?: readonly ElectionSpan[];
 }
+
+type ElectionSpan = Pick<Election, "from" | "to">;
 
 const RECENT_MS = 10_000;
 const AROUND_INCIDENT_MS = 2_000;
+/** A time range grows by this much at most to take in an election. No round of voting is longer. */
+const ROUND_MS = 30_000;
 
 export function timeRangesOf(input: TimeRangeInput): TimeRanges {
-  const { first, last, at, loop, incident, election } = input;
+  const { first, last, at, loop, incident, election, elections = [] } = input;
   const within = (from: number, to: number): TimeRange => ({
     from: instant(clamp(from, first, Math.max(first, last))),
     to: instant(clamp(to, first, Math.max(first, last))),
   });
 
   const around = ({ begin, end = last }: Interregnum): TimeRange =>
-    within(begin - AROUND_INCIDENT_MS, end + AROUND_INCIDENT_MS);
+    within(leadInTo(begin, elections), end + AROUND_INCIDENT_MS);
 
   // Near the beginning, too little precedes the instant in view, so take what follows it.
   const until = Math.max(at, first + RECENT_MS);
@@ -50,6 +56,21 @@ export function timeRangesOf(input: TimeRangeInput): TimeRanges {
     recent: within(until - RECENT_MS, until),
     all: within(first, last),
   };
+}
+
+/** Where the seconds before an incident begin. They reach into no earlier election. */
+function leadInTo(begin: Instant, elections: readonly ElectionSpan[]): number {
+  const before = elections.findLast(({ to = Infinity }) => to <= begin);
+  return Math.max(begin - AROUND_INCIDENT_MS, before?.to ?? -Infinity);
+}
+
+/**
+ * Moves the beginning of a recording out of an election, to before it. With only the end of its
+ * votes, it would seem to have been won sooner than it was.
+ */
+export function beforeElection(from: Instant, elections: readonly ElectionSpan[]): Instant {
+  const cut = elections.find((each) => each.from <= from && from < (each.to ?? Infinity));
+  return cut ? instant(Math.max(leadInTo(cut.from, elections), from - ROUND_MS)) : from;
 }
 
 /** An election, or a time without a leader. It has no end while it goes on. */

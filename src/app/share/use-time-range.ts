@@ -7,6 +7,7 @@
 import { useCallback, useLayoutEffect, useState } from "react";
 import { type Instant, instant } from "../../core/base/index.ts";
 import type { Election } from "../../core/history/explain/index.ts";
+import { settlingElection } from "./featured-incident.ts";
 import {
   type Interregnum,
   TIME_RANGE_NAMES,
@@ -41,6 +42,8 @@ export interface ChosenTimeRange {
 export interface SharedTimeRange extends ChosenTimeRange {
   /** The choice as an image takes it. It shows the present, so its last 10 s follow the live view. */
   readonly ofImage: ChosenTimeRange;
+  /** When the chosen election was won, or the one that settled the chosen incident. */
+  readonly wonAt: Instant | undefined;
   readonly choose: (name: TimeRangeName) => void;
   /** Marks a time range that depends on the live view, so that it stays as it is now. */
   readonly hold: () => void;
@@ -98,9 +101,16 @@ export function useTimeRange(session: Session): SharedTimeRange {
     }
   };
 
+  const findWon = useCallback(
+    (state: AppState) => (state.slowMotion ? undefined : chosenElection(state, chosen)?.to),
+    [chosen],
+  );
+  const wonAt = useSampled(findWon, Object.is, undefined, nothing);
+
   return {
     ...chosen,
     ofImage,
+    wonAt,
     choose: (next) => {
       const election = next === "election" ? offeredElection(store.getState()) : undefined;
       setChoice({ ...choice, name: next, madeAt: session.liveTime(), election });
@@ -172,6 +182,15 @@ function isLiveView({ time }: AppState, { name }: Session): boolean {
   return time === undefined && name.type === "live";
 }
 
+/** The election that was chosen, or the one that settled the chosen incident. */
+export function chosenElection(
+  state: AppState,
+  { name, election, timeRange }: Omit<ChosenTimeRange, "names">,
+): Election | undefined {
+  const card = name === "incident" && state.session ? openedCard(state, state.session) : undefined;
+  return election ?? (card && settlingElection(card, timeRange.to));
+}
+
 /** The card of the incident that is open, if any. */
 export function openedCard(
   { incidentAt, cardId, tableCluster }: AppState,
@@ -204,6 +223,7 @@ function currentTimeRanges(
     loop: choice.marked,
     incident: replayed ?? openedCard(state, session),
     election: election && { begin: election.from, end: election.to },
+    elections: sessionHistory(session).elections,
   });
 }
 

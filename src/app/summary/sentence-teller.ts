@@ -3,6 +3,7 @@ import type { Instant } from "../../core/base/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState, Connection } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
+import { withOpeningElection } from "./opening-election.ts";
 import { type TurningPoints, findTurningPoints } from "./recent-past.ts";
 import { withRequestNews } from "./request-news.ts";
 import { summarize } from "./summarize.ts";
@@ -25,6 +26,7 @@ export class SentenceTeller {
     this.#shown = holdSentence(this.#shown, next, state, now, line);
 
     const readTurningPoints = (): TurningPoints => findTurningPoints(state.session);
-    return withRequestNews(this.#shown.sentence, state, now, line, readTurningPoints);
+    const told = withRequestNews(this.#shown.sentence, state, now, line, readTurningPoints);
+    return withOpeningElection(told, state, now);
   }
 }
