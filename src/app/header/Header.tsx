@@ -17,6 +17,11 @@ import { forgetOperatorView } from "../browser/index.ts";
 import { takeFocus } from "../ui/take-focus.ts";
 import { type OverflowAction, OverflowButton } from "../ui/OverflowButton.tsx";
 import type { StatusLine } from "../ui/status/index.ts";
+import { hasLiveLink } from "../share/has-live-link.ts";
+import { lazyPart } from "../ui/lazy-part.tsx";
+import { useIsProjected } from "../ui/projector.ts";
+
+const LiveLinkDialog = lazyPart(async () => (await import("../share/LiveLink.tsx")).LiveLinkDialog);
 
 export function Header(props: {
   line: StatusLine;
@@ -31,13 +36,21 @@ export function Header(props: {
   const isSharing = useAppStore((state) => state.isSharing);
   const isPrinted = useAppStore((state) => state.session?.name.isPrinted);
   const showsDemo = useAppStore(isDemo);
-  const [dialog, setDialog] = useState<"alarms" | undefined>(undefined);
+  const isLive = useAppStore((state) => hasLiveLink(state.session));
+  const offersLiveLink = useIsProjected() && isLive;
+  const [dialog, setDialog] = useState<"alarms" | "live-link" | undefined>(undefined);
   const close = (): void => setDialog(undefined);
 
   const learn: OverflowAction = {
     id: "learn",
     label: headerText.learn,
     onChoose: () => actions.setListingLessons(true),
+  };
+
+  const liveLink: OverflowAction = {
+    id: "live-link",
+    label: headerText.liveLink,
+    onChoose: () => setDialog("live-link"),
   };
 
   const share: OverflowAction = {
@@ -73,6 +86,7 @@ export function Header(props: {
           <RefusalsButton />
           {showsDemo && <LocalExporterOffer />}
           <OverflowButton className="button header-learn" action={learn} />
+          {offersLiveLink && <OverflowButton className="button header-share" action={liveLink} />}
           <OverflowButton
             className="button header-share"
             aria-expanded={isSharing}
@@ -86,6 +100,7 @@ export function Header(props: {
         </div>
       )}
       {dialog === "alarms" && <AlarmSettingsDialog onClose={close} />}
+      {dialog === "live-link" && <LiveLinkDialog onClose={close} />}
     </header>
   );
 }

@@ -2,6 +2,7 @@
 export const headerText = {
   learn: "Learn Raft",
   share: "Share…",
+  liveLink: "Live link…",
   showPanels: "Show panels",
   source: {
     name: "Source",

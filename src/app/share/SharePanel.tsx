@@ -5,6 +5,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { Stage } from "../graph/stage/index.ts";
 import { createImageComposer } from "./image-scene.ts";
+import { hasLiveLink } from "./has-live-link.ts";
 import { type Session, instantFormat } from "../store/index.ts";
 import { shareText } from "./export.text.ts";
 import { pageText } from "../ui/page.text.ts";
@@ -17,6 +18,7 @@ import { mayHoldBackFiles } from "../capture/file-output.ts";
 import { RecordButton } from "../capture/RecordButton.tsx";
 import { CopyLink, useLink } from "./CopyLink.tsx";
 import { FileButtons } from "./FileButtons.tsx";
+import { LiveLinkButtons } from "./LiveLink.tsx";
 import { Preview, useImageState } from "./Preview.tsx";
 import { Progress } from "./Progress.tsx";
 import { proposedTitle } from "./proposed-title.ts";
@@ -127,6 +129,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
 
   return (
     <div className="share-body">
+      {hasLiveLink(session) && <LiveLinkButtons />}
       <Preview shared={image} />
       <input
         className="field"

@@ -1,5 +1,6 @@
 /** Texts of the panel that shares a link, an image, a video, a replay file, or data. */
 import { type Duration, formatDuration } from "../../core/base/index.ts";
+import { shellAddress } from "../../core/stream/relay/index.ts";
 import { formatBytes, formatCount, formatInstant } from "../store/format.text.ts";
 import type { RunRecording } from "../store/index.ts";
 
@@ -96,6 +97,32 @@ export const shareText = {
   mayAsk: "This page came over plain http, so your browser may ask whether to keep a file.",
   nothing: "There is nothing to share yet.",
   failed: "It could not be saved.",
+};
+
+/** Texts of the link with which others watch the live cluster. */
+export const liveLinkText = {
+  title: "Watch live",
+  copy: "Copy live link",
+  show: "QR code…",
+  code: "QR code of the live link",
+  address: "Address of this computer",
+  isCopied: "Copied",
+  copied: "Live link copied. Anyone who has it can watch.",
+  copiedOwn: "Live link copied. It opens only on this computer; see “QR code…”.",
+  isOwn: "Until then, the live link opens only on this computer.",
+  whoCanWatch: (hasLogs: boolean) =>
+    `Anyone who has this link can watch${hasLogs ? ", and read the logs in full" : ""}.`,
+  restart:
+    "Other devices can’t reach this server, so there is no QR code. If it has a proxy, open the " +
+    "page there. Otherwise start it again with --host, as in:",
+  needsRelay:
+    "Other devices can’t reach this page or its exporter, so there is no QR code. To let them " +
+    "watch, serve the page with a relay instead:",
+  command(exporter: string | undefined) {
+    // The relay's own stream has this port by default.
+    const port = exporter?.includes(":10100/") === true ? " --export-port 10200" : "";
+    return `raftglass relay ${exporter ? shellAddress(exporter) : "HOST"} --host 0.0.0.0${port}`;
+  },
 };
 
 /** Texts of the dialog that shares a lesson's step, a lecture or a run. */

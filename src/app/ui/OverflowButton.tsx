@@ -12,6 +12,7 @@ const ACTION_IDS = [
   "back",
   "local-exporter",
   "learn",
+  "live-link",
   "share",
   "messages",
   "incidents",
