@@ -4,6 +4,7 @@ import { offsetAcross } from "../../core/picture/scene/divided-paths.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { createLayout } from "../../core/picture/layout/index.ts";
 import { startLiveApp } from "../../../tests/support/app/app-fixture.ts";
+import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { simulatedPage } from "../../../tests/support/app/split-fixture.ts";
 import { LOST_AT, pointOn } from "../../core/picture/arrows/index.ts";
 import { replayOf, sessionElections } from "../slow-motion/index.ts";
@@ -38,6 +39,21 @@ it("an image is filled by the cluster, and names all nodes", () => {
   expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(height * 0.45);
   const svg = graphSvg(scene, state, "A title");
   for (const { commonName } of NODES) expect(svg).toContain(`>${commonName}</text>`);
+});
+
+it("its log names the sign of an entry that is on its way, while there is one", () => {
+  const { app, environment } = watchDemo(5, 1);
+  app.actions.setTimeFormat("utc");
+  const composer = createImageComposer(() => undefined);
+  const seen = new Set<string>();
+  for (let waited = 0; waited < 20_000 && seen.size < 2; waited += 100) {
+    environment.pass(100);
+    const state = app.store.getState();
+    const scene = composer.compose(state, "light")?.scene;
+    const log = scene ? graphSvg(scene, state, "").split("replicated-log")[1] : undefined;
+    if (log) seen.add(`${log.includes('width="12" height="12"')} ${log.includes(">on its way<")}`);
+  }
+  expect([...seen].toSorted()).toEqual(["false false", "true true"]);
 });
 
 it("shows nodes where the viewer has put them on the page", () => {
