@@ -114,7 +114,7 @@ export const liveLinkText = {
     `Anyone who has this link can watch${hasLogs ? ", and read the logs in full" : ""}.`,
   restart:
     "Other devices can’t reach this server, so there is no QR code. If it has a proxy, open the " +
-    "page there. Otherwise start it again with --host, as in:",
+    "page there. Otherwise, restart it so that it listens on all addresses, as in:",
   needsRelay:
     "Other devices can’t reach this page or its exporter, so there is no QR code. To let them " +
     "watch, serve the page with a relay instead:",
