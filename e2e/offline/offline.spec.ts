@@ -112,6 +112,17 @@ test("files of another build are not kept; the kept ones open when a proxy fails
   await site.close();
 });
 
+test("the offline copy has the recorded lecture", async ({ page, context }) => {
+  test.slow();
+  const command = await Command.start("serve", "--port", "0");
+  await page.goto(`${command.page}?exporter=0`);
+  await isStored(page);
+  await leaveTheNetwork(context, command);
+
+  await page.goto(`${command.page}?sample=lecture`);
+  await expect(page.locator(".step-sentence")).toContainText("five real pfsd daemons");
+});
+
 const NEW_SCRIPT = "assets/build-another.js";
 
 /** Another build: its page has a script more, which says which build it is. */
