@@ -44,7 +44,7 @@ function useKindOfClicker(): typeof Clicker | undefined {
   useEffect(() => {
     if (!needsOwn) return;
     const fail = (): void => store.getState().showError(pageText.partMissing);
-    import("../lecture/lecture-clicker.ts").then(setLoaded, fail);
+    import("./lecture-clicker.ts").then(setLoaded, fail);
   }, [store, needsOwn]);
 
   return needsOwn ? loaded?.LectureClicker : Clicker;

@@ -24,7 +24,7 @@ export const PARTITION_SAMPLE: Sample = {
 
 export const LECTURE_SAMPLE: Sample = {
   text: slowMotionText.lecture,
-  load: async () => (await import("../lecture/pfsd-lecture.ts")).unpackLecture(),
+  load: async () => (await import("./pfsd-lecture.ts")).unpackLecture(),
 };
 
 /** The value of `?sample=` that opens the lecture. */

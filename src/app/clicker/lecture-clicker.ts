@@ -1,6 +1,6 @@
 /** Leads through the recorded lecture: a click beyond a chapter's end opens the next one. */
 import type { Replay } from "../../core/history/tell/election-replay/index.ts";
-import { Clicker } from "../clicker/clicker.ts";
+import { Clicker } from "./clicker.ts";
 import { whenRead } from "../slow-motion/index.ts";
 import type { AppStore } from "../store/index.ts";
 import { findReplay, withSlides } from "./chapter-replay.ts";

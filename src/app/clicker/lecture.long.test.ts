@@ -33,7 +33,9 @@ function look() {
 
 beforeAll(async () => {
   vi.stubGlobal("window", globalThis);
-  const { entries, start, end } = readRun(new URL("pfsd-lecture.ndjson.gz", import.meta.url));
+  const { entries, start, end } = readRun(
+    new URL("../slow-motion/pfsd-lecture.ndjson.gz", import.meta.url),
+  );
   Object.assign(live, { unixTimeAt: (at: number) => start + at });
   for (const { at, text } of entries) {
     if (at - live.liveTime() < 1_000) inbox.onFrame({ at: instant(at), wire: text });
