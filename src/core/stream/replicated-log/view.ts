@@ -199,8 +199,6 @@ export interface ReplicatedLogHistory {
   lastLateCommit(at: Instant): SettledWrites | undefined;
   /** The entries that were last committed, if they are a short burst in a quiet cluster. */
   lastBurst(at: Instant): SettledWrites | undefined;
-  /** When a write request that was reported without a latency last ended a quiet time. */
-  lastOpeningRequest(at: Instant): Instant | undefined;
   /** The last few members that had found their way back by then, oldest first. */
   returnsUntil(at: Instant): readonly MemberReturn[];
   /** The writes that were lost so far, oldest first. It is the same list until that changes. */

@@ -11,8 +11,6 @@ export const LONGEST_BURST_MS = 5_000;
 
 export class Bursts {
   newest: SettledWrites | undefined;
-  /** When a request without a latency last came after a pause. */
-  requestedAt: Instant | undefined;
   #beganAt = -Infinity;
   #committed = 0;
   /** When an entry was last committed, or may have been without our seeing it. */
@@ -22,9 +20,6 @@ export class Bursts {
   add(fact: ReplicationFact, { committed }: RebuiltLogs): void {
     const { type, at } = fact;
     const isAfterPause = at - (this.#activeAt ??= at) >= BURST_PAUSE_MS;
-    if (type === "request" && fact.latencyMs === 0 && isAfterPause) {
-      if (at - (this.requestedAt ?? -Infinity) >= BURST_PAUSE_MS) this.requestedAt = at;
-    }
 
     const { first = 0, last = 0, term = 0 } = committed.at(-1) ?? {};
     const before = this.#committed;

@@ -18,7 +18,6 @@ import type {
   WriteFacts,
 } from "../../../stream/replicated-log/index.ts";
 import { PastObserver } from "../../playhead/index.ts";
-import type { Bursts } from "./bursts.ts";
 import { LostWrites } from "./lost-writes.ts";
 import { ReplicationProgress, SAMPLE_MS, TREND_MS } from "./progress.ts";
 import { TapeReader, factsUntil } from "./tape-reader.ts";
@@ -92,11 +91,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
   }
 
   lastBurst(at: Instant): SettledWrites | undefined {
-    return this.#burstsAt(at)?.newest;
-  }
-
-  lastOpeningRequest(at: Instant): Instant | undefined {
-    return this.#burstsAt(at)?.requestedAt;
+    return this.#quietReaderAt(at)?.bursts.newest;
   }
 
   returnsUntil(at: Instant): readonly MemberReturn[] {
@@ -141,10 +136,6 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
 
   get #now(): Instant {
     return this.#journal.observer.lastFrameAt ?? START;
-  }
-
-  #burstsAt(at: Instant): Bursts | undefined {
-    return this.#quietReaderAt(at)?.bursts;
   }
 
   /** It is undefined in a busy cluster, whose logs needn't be worked out for this. */
