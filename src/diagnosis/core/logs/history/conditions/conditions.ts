@@ -253,7 +253,7 @@ function reachedAt({ member, at, lastAt, sign: said }: BlamedSign, lookup: Looku
 
   // A win is dated by the winner's clock, so it only refines what the member's own log announces.
   const won = lookup.nextWin(at - NOTICE_MS);
-  const told = said.detail === "alone" ? lookup.next(`told ${member}`, lastAt - 1) : Infinity;
+  const told = lookup.next(`told ${member}`, lastAt - 1);
   const led = told === Infinity || Math.abs(told - won) <= NOTICE_MS ? won : told;
   return Math.min(lacks?.at ?? Infinity, Math.max(led, lastAt));
 }
