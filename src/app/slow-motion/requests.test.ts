@@ -82,6 +82,15 @@ describe("the steps", () => {
     );
   });
 
+  it.each([
+    ["a round of earlier entries", "ab ac ad ae", "a calls four followers next."],
+    ["a retry to one follower", "ab", "a sends entries to four followers."],
+  ])("word the calls that come just after %s", (_what, pairs, words) => {
+    const { write, stepsOf, say } = calmCluster();
+    say("append-entries", pairs);
+    expect(stepsOf(write())?.[1]).toContain(words);
+  });
+
   it("take the calls of an exporter without heartbeats for entries, write after write", () => {
     const { write, stepsOf, wait } = calmCluster({ beat: "" });
     write();

@@ -26,7 +26,7 @@ export interface Exchange {
   /** Both are empty unless the request went to a leader, and no other request overlaps it. */
   readonly calls: readonly TimedMessage[];
   readonly answers: readonly TimedMessage[];
-  /** Whether the calls are known to be no heartbeats, which may have the same name. */
+  /** Whether the calls are known to be neither heartbeats, nor the end of the leader's earlier work. */
   readonly hasEntries: boolean;
   /** Whether the leader's earlier calls were seen to be answered. */
   readonly hadAnswers: boolean;
@@ -68,6 +68,7 @@ function readHabits(eventLog: EventLog, { record: end, at, target: leader }: Tim
   const begin = Math.max(eventLog.seqAt(instant(at - HABITS_MS)), end - SEARCH_LIMIT);
   let isWatched = at - eventLog.from >= HABITS_MS;
   let lastRequestAt = -Infinity;
+  const justCalled = new Set<string>();
   let hasHeartbeats = false;
   let hasIdleCalls = false;
   let hadAnswers = false;
@@ -80,6 +81,7 @@ function readHabits(eventLog: EventLog, { record: end, at, target: leader }: Tim
     } else if (event.details === "write-request") {
       lastRequestAt = event.at;
     } else if (event.source === leader) {
+      if (event.details === CALL && at - event.at <= EXCHANGE_MS) justCalled.add(event.target);
       hasHeartbeats ||= event.details === "heartbeat";
       hasIdleCalls ||= event.details === CALL && event.at - lastRequestAt > EXCHANGE_MS;
     } else {
@@ -88,7 +90,9 @@ function readHabits(eventLog: EventLog, { record: end, at, target: leader }: Tim
   }
 
   // A call that follows no request is a heartbeat, or else has a write of the leader's own.
-  const hasEntries = hasHeartbeats || (isWatched && !hasIdleCalls);
+  const areNamedApart = hasHeartbeats || (isWatched && !hasIdleCalls);
+  // A round of entries may be followed by an empty one, with its commit. Retries go to one follower.
+  const hasEntries = areNamedApart && justCalled.size <= 1;
   return { lastRequestAt, hasEntries, hadAnswers };
 }
 
