@@ -249,12 +249,22 @@ function isOtherEntry({ storedTerm, previousTerm }: Check): boolean {
   return (storedTerm ?? previousTerm) !== previousTerm;
 }
 
-/** The call that a reply answers. A refusal without an id answers the last call that had arrived. */
+/**
+ * The call that a reply answers. Without an id, a refusal answers the last call that had arrived,
+ * and an acceptance the first that ends at its index and can have passed the check.
+ */
 function findCall(calls: readonly SentCall[], reply: ReplyFact): SentCall | undefined {
-  if (reply.isPaired || reply.matched !== undefined) {
-    return calls.find(({ fact }) => fact === reply.call);
+  const paired = calls.find(({ fact }) => fact === reply.call);
+  if (reply.isPaired) return paired;
+
+  const own = calls.filter(({ fact }) => fact.leader === reply.leader);
+  if (reply.matched === undefined) {
+    return own.findLast(({ fact }) => fact.at + fact.latencyMs / 2 <= reply.at);
   }
-  return calls.findLast(
-    ({ fact }) => fact.leader === reply.leader && fact.at + fact.latencyMs / 2 <= reply.at,
+
+  const passed = own.find(
+    ({ fact, end }) =>
+      fact.term === reply.term && fact.last === reply.matched && fact.previous <= end,
   );
+  return passed ?? paired;
 }
