@@ -1,4 +1,4 @@
-/** Tells of a write that was lost or committed late, or of a snapshot, beside the other news. */
+/** Tells of a write that was lost or committed late, a snapshot or a return, beside the other news. */
 import type { Instant } from "../../core/base/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
 import { requestsOf } from "../../core/stream/clients/index.ts";
@@ -7,6 +7,7 @@ import { findLogNews } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";
 import { absentSince, hasElectionBegun, hasMemberNews } from "./recent-past.ts";
+import { describeReturn } from "./return-summary.ts";
 import { type SummarySentence, sentences } from "./summary.text.ts";
 import { wordsOf } from "./wordings.ts";
 
@@ -17,12 +18,19 @@ export interface LogSentence {
   readonly isOvertaken: boolean;
 }
 
+/** The sentence about what last happened to the logs. A return may be a part of that same news. */
+export function describeLogs(state: AppState, situation: Situation): LogSentence | undefined {
+  const logs = describeLogNews(state, situation);
+  const returned = describeReturn(state, situation);
+  return returned && returned.newsAt > (logs?.newsAt ?? -Infinity) + FRESH_MS ? returned : logs;
+}
+
 /**
- * The sentence about what last happened to the logs, unless it has been read and other news has
+ * The sentence about a write or a snapshot, unless it has been read and other news has
  * come. In a demo, a user's request has a sentence of its own, which this one must not repeat in
  * other words.
  */
-export function describeLogs(
+function describeLogNews(
   { session, cluster }: AppState,
   { missing, at: now }: Situation,
 ): LogSentence | undefined {
