@@ -6,7 +6,7 @@ import { logInView } from "../replicated-log/log-in-view.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { returnReplayOf } from "./writes.ts";
 
-const { live, store } = watchRun(new URL("../lecture/pfsd-lecture.ndjson.gz", import.meta.url));
+const { live, store } = watchRun(new URL("./pfsd-lecture.ndjson.gz", import.meta.url));
 const replays = replicatedLogOf(live)
   .returnsUntil(live.liveTime())
   .map(({ at }) => requireValue(returnReplayOf(live, at), "a replay"));
