@@ -70,7 +70,7 @@ test("a real write goes from its request to all five state machines", () => {
     "aaaaa host-2 passes a write to host-1, the leader of term 1.",
     "aaaas host-1 appends it as entry 12. It is not committed yet.",
     "iiiis host-1 sends its entry to the followers.",
-    "Cccii Entry 12 is committed: three of five have stored it, and it is from host-1’s own term.",
+    "Cccii Entry 12 is committed: three of five have stored it, in host-1’s own term.",
     "Ccccc host-4 and host-5 store it too. The commit didn't wait for them.",
     "CCCCC The followers learn of the commit from host-1’s next message.",
     "CCCCC All five have applied it.",
@@ -83,12 +83,11 @@ test("a write behind a cut is open, then doomed, then overwritten", () => {
   expect(endAt("14:30")).toContain("Still on two of five. It can never be committed");
 
   expect(told(watch("partition-a"), 47, 3).slice(2)).toEqual([
-    "aaass It reaches host-1: two of five. No other copy is seen, and that is not a majority.",
-    "aaass host-2 wins term 5 without it. Only committed entries are sure to survive an election.",
-    "Xssxx host-2 commits another entry 47. Entry 47 of term 3 can never be committed now.",
-    "XXXss The cut has healed. host-5 is refused, and must step down. host-3 is in a newer term.",
-    "XXXXX The write is lost: host-2’s entry 47 overwrites it. " +
-      "It was seen on two of five, and never committed.",
+    "aaass It reaches host-1: two of five. That is not a majority.",
+    "aaass host-2 wins term 5 without it. Only committed entries are sure to survive.",
+    "Xssxx host-2 commits another entry 47.",
+    "XXXss The cut has healed. host-3, in a newer term, refuses host-5.",
+    "XXXXX The write is lost: host-2’s entry 47 overwrites it. It was never committed.",
   ]);
 });
 
@@ -186,7 +185,7 @@ test.each(["dropped", "refused"] as const)("a call that is later %s ends in a cr
   page.advance(2_000);
   const replay = requireValue(writeReplayOf(page.live, { index: 10, term: 1 }), "a replay");
   expect(replay.steps[1]?.messages.map(({ isLost }) => isLost)).toEqual([false, true]);
-  expect(told(page.live, 10, 1)[1]).toMatch(/^ais .* It doesn't get through to c/);
+  expect(told(page.live, 10, 1)[1]).toMatch(/^ais .* It doesn't reach c/);
 });
 
 test.each([0, 800])("what shows %i ms after a cut has healed is only a bound", (lateMs) => {

@@ -40,7 +40,7 @@ test.each([
   ["replication", 2],
   ["partition", 1],
   ["old-terms", 2],
-])("the lesson %s explains commits in the words of a write's replay", (id, count) => {
+])("the lesson %s explains commits in the words of the playground", (id, count) => {
   const rule = /stored it, and it is from S\d’s own term\./g;
   expect(commitSentence(1, { leader: "S1", copies: 3, voters: 5 }).explanation).toMatch(rule);
   expect(JSON.stringify(planOf(id).lesson.steps).match(rule)).toHaveLength(count);

@@ -81,8 +81,8 @@ it("gives only a latest time for a commit that is known from an exporter's past"
 it("says that two of four are no majority", () => {
   expect(write(FOUR, ["b"]).step("stored")).toMatchObject({
     headline: "It reaches b: two of four.",
-    explanation: "No other copy is seen, and that is not a majority.",
-    write: { caption: { lead: "A majority takes three of four." } },
+    explanation: "That is not a majority.",
+    write: { caption: { lead: "" } },
   });
 });
 
@@ -135,13 +135,15 @@ it("parts the copies of two leaders, however soon the second is elected", () => 
   ]);
 });
 
-it("counts a lost entry's copies as a bound if it was not seen to spread", () => {
+it("claims no number of copies for a lost entry", () => {
   const { report, replay } = write(THREE, []);
   report("a", "leader", { lastLogIndex: 3 });
   const rival = { term: 2, lastLogIndex: 3, lastLogTerm: 2, commitIndex: 3 };
   report("b", "leader", rival);
   report("a", "follower", rival);
-  expect(replay(3)?.steps.at(-1)?.explanation).toContain("It was on at least one of three");
+  expect(replay(3)?.steps.at(-1)?.explanation).toBe(
+    "b’s entry 3 overwrites it. It was never committed.",
+  );
 });
 
 it("dates a loss that one state reveals as a bound, and shows that state whole", () => {

@@ -9,7 +9,6 @@ import {
   listOf,
   plural,
 } from "../../../base/index.ts";
-import { majorityOf } from "../../../stream/cluster/index.ts";
 import {
   type EntryId,
   type Sentence,
@@ -20,7 +19,6 @@ import {
   letterOf,
   nameIn,
   share,
-  whyEarlierTermWaits,
 } from "../../../stream/replicated-log/index.ts";
 import type { Split } from "../../../stream/splits/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
@@ -37,6 +35,7 @@ interface StepWords extends Sentence {
 const QUOTED_LETTERS = 24;
 /** More members than this are counted, not named. */
 const NAMED = 2;
+const OLD_TERM = "Copies alone don't commit an earlier term’s entry.";
 const KIND_WORDS: ReadonlyMap<string | undefined, string> = new Map([
   ["write", "a write"],
   ["no-op", "a no-op"],
@@ -99,14 +98,11 @@ export class WriteWording implements Record<
     const letter = letterOf(this.#facts, this.#facts);
     const name = isQuoted ? quoted(label) : KIND_WORDS.get(kind);
     const what = letter ? `write ${letter}` : request ? "it" : name;
-    const why = isOpeningNoOp(this.#state.logs, this.#facts) ? `${WHY_NO_OP} ` : "";
-    const cut = this.#cutOff ? ` ${this.#leader} is ${this.#cutOff}.` : "";
+    const appends = `appends ${what ? `${what} as ` : ""}entry ${index}`;
+    if (this.#cutOff) return plain(`${this.#leader}, ${this.#cutOff}, ${appends}`);
 
-    return plain(
-      `${this.#leader} appends ${what ? `${what} as ` : ""}entry ${index}`,
-      `${why}It is not committed yet.${cut}`,
-      this.#needed(),
-    );
+    const isOpening = isOpeningNoOp(this.#state.logs, this.#facts);
+    return plain(`${this.#leader} ${appends}`, isOpening ? WHY_NO_OP : "It is not committed yet.");
   }
 
   sent(draft: WriteDraft): StepWords {
@@ -118,8 +114,7 @@ export class WriteWording implements Record<
 
     return plain(
       `${sender} sends ${sender === this.#leader ? "its" : "the"} entry to ${this.#areAllFollowers(draft) ? "the followers" : this.#names(draft)}`,
-      lost.length > 0 ? `It doesn't get through to ${missed}.` : "",
-      this.#needed(),
+      lost.length > 0 ? `It doesn't reach ${missed}.` : "",
     );
   }
 
@@ -127,7 +122,7 @@ export class WriteWording implements Record<
     const names = this.#names(draft);
     const count = draft.acts.length;
     const { informed, copies, won } = this.#state;
-    const { voters, majority, committed, stored } = this.#facts;
+    const { voters, majority, committed } = this.#facts;
     if (informed.size > 0) {
       const isSpare = majority !== undefined && draft.moment.order > majority.order;
       return plain(
@@ -136,19 +131,11 @@ export class WriteWording implements Record<
       );
     }
 
-    const label = `It reaches ${names}: ${share(copies, voters.length)}`;
-    if (copies <= voters.length / 2) {
-      const isAll = !committed && draft.acts.at(-1) === stored.at(-1);
-      const short = isAll ? "No other copy is seen, and that" : "That";
-      return plain(label, `${short} is not a majority.`, this.#needed());
-    }
-
-    if (won?.hasEntry) {
-      return plain(label, "Copies alone don't commit an entry of an earlier term.");
-    }
-
-    const fate = committed?.withEntry ? `No commit is seen in term ${this.#facts.term}.` : "";
-    return plain(label, fate, this.#needed());
+    const total = share(copies, voters.length);
+    const label = `It reaches ${names}: ${total}`;
+    if (copies <= voters.length / 2) return plain(label, "That is not a majority.");
+    if (won?.hasEntry) return plain(`It reaches ${total}`, OLD_TERM);
+    return plain(label, committed?.withEntry ? `Term ${this.#facts.term} shows no commit.` : "");
   }
 
   committed({ isCounted }: WriteDraft): StepWords {
@@ -171,15 +158,12 @@ export class WriteWording implements Record<
       };
     }
 
-    const leader = this.#leader;
     const { copies } = this.#state;
-    const lead = `So far, only ${leader} knows of the commit.`;
-    const rest = `The followers’ commit indexes are still below ${index}.`;
-
+    const stored = `${share(copies, voters.length)} ${plural(copies, "has", "have")} stored it`;
     return {
       label: "A majority has it: committed",
-      ...commitSentence(index, { leader, copies, voters: voters.length }),
-      caption: voters.length > 1 ? { lead, rest } : undefined,
+      headline: `Entry ${index} is committed:`,
+      explanation: `${stored}, in ${this.#leader}’s own term.`,
     };
   }
 
@@ -189,13 +173,7 @@ export class WriteWording implements Record<
     const sender = draft.acts.find(({ call }) => call)?.call?.leader;
     if (sender === undefined) return plain(label);
 
-    const caption = { lead: "The leader’s messages carry its commit index.", rest: "" };
-    return {
-      label,
-      headline: label,
-      explanation: `from ${this.#nameOf(sender)}’s next message.`,
-      caption,
-    };
+    return { label, headline: label, explanation: `from ${this.#nameOf(sender)}’s next message.` };
   }
 
   applied(draft: WriteDraft): StepWords {
@@ -214,8 +192,8 @@ export class WriteWording implements Record<
     const label =
       holders.size === 0 ? "No known copy is left" : `Still on ${share(copies, voters.length)}`;
     if (lost) return plain(label, "It can never be committed, and will be overwritten.");
-    if (won?.hasEntry) return plain(label, whyEarlierTermWaits(won.term));
-    return plain(label, "No commit has been seen.", this.#needed());
+    if (won?.hasEntry) return plain(label, OLD_TERM);
+    return plain(label, "No commit has been seen.");
   }
 
   elected(draft: WriteDraft): StepWords {
@@ -223,12 +201,12 @@ export class WriteWording implements Record<
     const wins = `${this.#names(draft)} wins term ${term}`;
     if (hasEntry === undefined) return plain(wins);
     return hasEntry
-      ? plain(`${wins} with it`, "A leader keeps every entry of its log, and passes it on.")
-      : plain(`${wins} without it`, "Only committed entries are sure to survive an election.");
+      ? plain(`${wins} with it`, "A leader keeps all of its entries.")
+      : plain(`${wins} without it`, "Only committed entries are sure to survive.");
   }
 
   replaced(draft: WriteDraft, isLast: boolean): StepWords {
-    const { lost, index, stored } = this.#facts;
+    const { lost, stored } = this.#facts;
     const isNew = draft.moment.order === lost?.order && lost.order > (stored[0]?.order ?? 0);
     const isNoOp = this.#isNoOp(lost?.to);
     const letter = lost && letterOf(lost.to, nameIn(this.#state.logs, lost.to));
@@ -240,10 +218,9 @@ export class WriteWording implements Record<
     const label = isNew ? `${this.#names(draft)} commits ${rival}` : already;
     if (isLast) return { label, ...this.#loss(`${label}.`) };
 
-    const fate = `Entry ${index} of term ${this.#facts.term} can never be committed now.`;
     const noOp = lost && describeNoOp(this.#state.logs, lost.to, this.#author());
     const isWrite = this.#facts.kind === "write";
-    return plain(label, isNoOp && isWrite ? `That is not this write. ${fate}` : fate, noOp);
+    return plain(label, isNoOp && isWrite ? "That is not this write." : "", noOp);
   }
 
   refused(draft: WriteDraft): StepWords {
@@ -260,8 +237,7 @@ export class WriteWording implements Record<
       return plain(label, `${this.#leader} still acts as leader, and sends its entry.`);
     }
 
-    const { headline, explanation } = this.refused(draft);
-    return plain(label, `${headline} ${explanation}`);
+    return plain(label, `${this.#names(draft)}, in a newer term, refuses ${this.#leader}.`);
   }
 
   overwritten(draft: WriteDraft, isLast: boolean): StepWords {
@@ -278,7 +254,7 @@ export class WriteWording implements Record<
     const how = `${whose} ${by ? rival : "log"} overwrites it.`;
 
     return isLast
-      ? { label, ...this.#loss(how) }
+      ? { label, ...this.#loss(`${how} It was never committed.`) }
       : { label, headline: `${label}:`, explanation: how };
   }
 
@@ -288,13 +264,10 @@ export class WriteWording implements Record<
   }
 
   #loss(how: string): Omit<StepWords, "label"> {
-    const { stored, voters, appended, sends, kind = "write" } = this.#facts;
-    const copies = share(this.#votersIn({ acts: stored }), voters.length);
-    // Whoever did not see the entry spread may have missed copies that are gone by now.
-    const spread = appended && sends.length > 0 ? "seen on" : "on at least";
+    const { kind = "write" } = this.#facts;
     return {
       headline: `The ${kind === "write" || kind === "no-op" ? kind : "entry"} is lost:`,
-      explanation: `${how} It was ${spread} ${copies}, and never committed.`,
+      explanation: how,
       caption: { lead: this.#lostWithIt(), rest: this.#commonEnd() },
     };
   }
@@ -317,12 +290,6 @@ export class WriteWording implements Record<
     });
     const isCommon = ends.length > 2 && ends.every((end) => end !== "" && end === ends[0]);
     return isCommon ? `All ${inWords(ends.length)} logs now end with ${ends[0]}.` : "";
-  }
-
-  #needed(): StepWords["caption"] {
-    const { length } = this.#facts.voters;
-    const lead = `A majority takes ${share(majorityOf({ voters: length }), length)}.`;
-    return length > 1 ? { lead, rest: "" } : undefined;
   }
 
   #votersIn({ acts }: Pick<WriteDraft, "acts">): number {
