@@ -32,27 +32,29 @@ test("a clicker steps through a live election, and a link opens at a step @smoke
   await expect(sentenceOf(page)).toContainText("host-1 goes down.");
   await expect(raftglass.health).toContainText("Now: host-2 leads");
   await page.keyboard.press("PageDown");
+  await expect(sentenceOf(page)).toContainText("host-2 asks for votes in term 2.");
+  await page.keyboard.press("PageDown");
   await expect(sentenceOf(page)).toContainText("Nobody wins term 2.");
   await button(page, text.unfold).click();
 
-  for (const key of ["ArrowRight", "PageDown", "PageDown", "PageUp"]) {
+  for (const key of ["ArrowRight", "PageDown", "PageUp", "PageDown", "PageDown"]) {
     await page.keyboard.press(key);
   }
 
-  await expect(sentenceOf(page)).toContainText("host-3 refuses host-2.");
-  await expect(page.locator("[aria-current=step]")).toContainText("+2.4 s");
+  await expect(sentenceOf(page)).toContainText("host-2 refuses host-3.");
+  await expect(page.locator("[aria-current=step]")).toContainText("+4.3 s");
 
   await page.goBack();
   await expect(sentenceOf(page)).toHaveCount(0);
   await page.goForward();
-  await expect(sentenceOf(page)).toContainText("host-3 refuses host-2.");
+  await expect(sentenceOf(page)).toContainText("host-2 refuses host-3.");
 
   await button(page, "Share…").click();
   await button(page, shareText.link.copy).click();
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(copied).toMatch(/&step=\d+-\w+#recording=/);
   await another.page.goto(await copied());
-  await expect(sentenceOf(another.page)).toContainText("host-3 refuses host-2.");
+  await expect(sentenceOf(another.page)).toContainText("host-2 refuses host-3.");
 
   const hosts = another.page.getByRole("textbox", { name: "Hosts" });
   await hosts.fill(exporter.address);
@@ -100,7 +102,7 @@ test("the start page plays a real election to its winner", async ({ plain }) => 
   await page.getByRole("button", { name: text.sample.title }).click();
   await page.getByRole("button", { name: "host-3 votes yes" }).click();
   await page.reload();
-  await expect(sentenceOf(page)).toContainText("host-2 has 2 of 3: a majority.");
+  await expect(sentenceOf(page)).toContainText("With its own, 2 of 3: a majority.");
   expect(await axeFinds(page)).toEqual([]);
   await page.keyboard.press("Space");
   await expect(button(page, text.again)).toBeVisible();

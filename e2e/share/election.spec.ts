@@ -140,7 +140,7 @@ test("an election opens on itself, although it ended a longer outage right after
     await playButton(opened.page).press("Home");
     await expect(opened.health).toContainText("node-3 leads");
     await opened.summary.getByRole("button", { name: summaryText.watchShared.full }).click();
-    await expect(opened.page.getByText("How node-4 was elected").first()).toBeAttached();
+    await expect(opened.page.locator(".step-strip")).toContainText("node-4 leads");
   }
 });
 

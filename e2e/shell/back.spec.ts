@@ -102,7 +102,7 @@ test("a file opens again, though no address names it", async ({ plain }) => {
 test("the start page and Learn Raft offer a real election, one step away", async ({ plain }) => {
   const { page } = plain;
   const { start, list, press, go } = screensOf(page);
-  const election = page.getByRole("heading", { name: /^How .* was elected/ });
+  const election = page.getByRole("heading", { name: "An election" });
   await plain.open();
   const first = page.url();
   await press(slowMotionText.sample.title, election);

@@ -18,6 +18,8 @@ import { node, nodechange, state } from "../support/wire.ts";
 test.use({ viewport: { width: 1_280, height: 720 } });
 
 const PFSD = "../lectures/pfsd-writes-and-restarts";
+const ELECTION = "An election";
+const WRITE = /^(Write [A-Z]|Entry \d+)$/;
 
 class Hall {
   readonly #page: Page;
@@ -34,20 +36,35 @@ class Hall {
     this.sentence = page.locator(".summary p");
   }
 
-  async expectStop(title: string, step: "first" | "last" = "first"): Promise<void> {
+  async expectStop(title: string | RegExp, step: "first" | "last" = "first"): Promise<void> {
     await expect(this.dock.getByRole("heading")).toHaveText(title);
     await expect(this.dock.locator(`.pips > :${step}-child`)).toHaveClass("now");
   }
 
   /** Clicks from the first step of this stop to beyond its last. */
-  async walk(title: string, key = "PageDown"): Promise<void> {
+  async walk(title: string | RegExp, key = "PageDown", end = ""): Promise<void> {
+    await expect(this.dock).toBeVisible();
+    await this.#passReturns(key);
     await this.expectStop(title);
     await this.#expectLittleElse();
     while ((await this.dock.locator(".pips > .now:last-child").count()) === 0) {
       await this.#page.keyboard.press(key);
       await this.#expectLittleElse();
     }
+    await expect(this.#page.locator(".step-sentence")).toContainText(end);
     await this.#page.keyboard.press(key);
+    await this.#passReturns(key);
+  }
+
+  /** Clicks through the stops at members that return, which have tests of their own. */
+  async #passReturns(key: string): Promise<void> {
+    const heading = this.dock.getByRole("heading", { name: / returns$/ });
+    const asks = this.dock.getByRole("heading", { name: "A question for the class" });
+    while ((await heading.or(asks).count()) > 0) await this.#page.keyboard.press(key);
+  }
+
+  async elect(winner: string, key?: string): Promise<void> {
+    await this.walk(ELECTION, key, `${winner} leads`);
   }
 
   async expectLive(sentence: string | RegExp): Promise<void> {
@@ -99,29 +116,29 @@ test("a clicker alone gives a lecture on five pfsd daemons", async ({
   const picture = await page.locator("#graph").boundingBox();
 
   sendUntil("21:04:12");
-  await hall.expectStop("How host-4 was elected");
+  await hall.expectStop(ELECTION);
   expect(await page.locator("#graph").boundingBox()).toEqual(picture);
-  await hall.walk("How host-4 was elected");
+  await hall.elect("host-4");
   await hall.expectLive("host-4 was elected");
 
   sendUntil("21:06:31");
-  await hall.walk("How entry 10 was committed", "ArrowRight");
+  await hall.walk(WRITE, "ArrowRight");
   await hall.expectLive(/host-\d/);
 
   // Four elections follow freezes and cuts, and wait for each other.
   sendUntil("21:11:02");
-  await expect(hall.next).toHaveText("Next: host-4’s election (+2)");
-  for (const winner of [5, 4, 5, 4]) await hall.walk(`How host-${winner} was elected`);
+  await expect(hall.next).toHaveText("Next: an election (+2)");
+  for (const winner of [5, 4, 5, 4]) await hall.elect(`host-${winner}`);
   await hall.expectLive("host-4");
 
   sendUntil("21:11:14");
   await expect(hall.next).toHaveText("Next: a write, entry 11");
-  await hall.walk("How host-3 was elected");
-  await hall.walk("How entry 11 was committed");
+  await hall.elect("host-3");
+  await hall.walk(WRITE);
   await hall.expectLive(/host-3/);
 
   sendUntil("21:11:19");
-  await hall.walk("How write J was lost");
+  await hall.walk("Write J");
   await hall.expectLive("lost");
 });
 
@@ -158,9 +175,9 @@ test.describe("on an exporter without extensions", () => {
     await expect(page).toHaveURL(/projector=wait/);
     expect(await axeFinds(page)).toEqual([]);
     exporter.send(...win(3, 2));
-    await hall.expectStop("How node-3 was elected");
+    await hall.expectStop(ELECTION);
     expect(await axeFinds(page)).toEqual([]);
-    await hall.walk("How node-3 was elected", "ArrowDown");
+    await hall.elect("node-3", "ArrowDown");
     await hall.expectLive("node-3 was elected");
 
     await page.reload();
@@ -185,15 +202,15 @@ test.describe("on an exporter without extensions", () => {
     await expect(page.locator(".is-past")).toHaveCount(0);
 
     exporter.send(...win(2, 1), ...win(3, 2));
-    await expect(hall.next).toHaveText("Next: node-3’s election");
-    await hall.walk("How node-2 was elected");
-    await hall.expectStop("How node-3 was elected");
+    await expect(hall.next).toHaveText("Next: an election");
+    await hall.elect("node-2");
+    await hall.expectStop(ELECTION);
     await page.keyboard.press("PageUp");
-    await hall.expectStop("How node-2 was elected", "last");
+    await hall.expectStop(ELECTION, "last");
 
     await page.keyboard.press("Escape");
     await hall.expectLive("node-3 was elected");
-    await expect(hall.next).toHaveText("Next: node-3’s election");
+    await expect(hall.next).toHaveText("Next: an election");
     await page.setViewportSize({ width: 390, height: 664 });
     await expect.poll(async () => (await overflowOf(page))[0]).toBe(0);
     await page.setViewportSize({ width: 1_280, height: 720 });
@@ -201,13 +218,13 @@ test.describe("on an exporter without extensions", () => {
     await expect(page.locator(".clicker .notice")).toHaveText(clickerText.onlyButton);
     await expect(hall.dock).toHaveCount(0);
     await hall.next.getByRole("button").click();
-    await hall.walk("How node-3 was elected");
+    await hall.elect("node-3");
     await page.keyboard.press("ArrowLeft");
-    await hall.expectStop("How node-3 was elected", "last");
+    await hall.expectStop(ELECTION, "last");
 
     await page.keyboard.press("Home");
     await page.keyboard.press("ArrowUp");
-    await expect(hall.next).toHaveText("Next: node-3’s election");
+    await expect(hall.next).toHaveText("Next: an election");
     await page.getByRole("banner").getByRole("button", { name: headerText.more.name }).click();
     await page.getByRole("menuitem", { name: afreshText.name }).click();
     await expect(hall.dock).toHaveCount(0);
@@ -223,7 +240,7 @@ test.describe("on an exporter without extensions", () => {
     await raftglass.visit(linkTo(exporter));
     await hall.expectLive("node-1 leads.");
     exporter.send(...win(2, 1), ...win(3, 2));
-    await expect(hall.next).toHaveText("Next: node-3’s election");
+    await expect(hall.next).toHaveText("Next: an election");
 
     // A browser under test never reloads on a key, so ask whether the page has left F5 to it.
     const isLeftToBrowser = (ctrlKey: boolean) =>
@@ -264,7 +281,7 @@ test.describe("on an exporter without extensions", () => {
     await page.keyboard.press("PageDown");
     await page.keyboard.press(".");
     await expect(blank).toBeHidden();
-    await hall.expectStop("How node-2 was elected");
+    await hall.expectStop(ELECTION);
   });
 });
 
@@ -281,13 +298,13 @@ test("a recording waits too, and plays on after the last step", async ({
   await hall.expectLive("host-1 leads.");
 
   await clock.pass(40_000);
-  await hall.walk("How host-4 was elected");
+  await hall.elect("host-4");
   await hall.expectLive("host-4");
   await page.keyboard.press("Escape");
   expect(await raftglass.isPaused()).toBe(true);
   await page.keyboard.press("PageDown");
   await clock.pass(137_000);
-  await hall.expectStop("How entry 10 was committed");
+  await hall.expectStop(WRITE);
 });
 
 test("a burst of writes is one stop, and its last step sums it up", async ({
@@ -309,7 +326,7 @@ test("a burst of writes is one stop, and its last step sums it up", async ({
   for (let index = 14; index <= 43; index += 1) exporter.send(later(400), ...commit(index));
   exporter.send(later(500), nodechange("update", node(3, "inactive")));
   await expect(raftglass.health).toContainText("2 of 3");
-  await hall.expectStop("How entry 14 was committed");
+  await hall.expectStop(WRITE);
   await page.keyboard.press("End");
   await page.keyboard.press("PageDown");
   await expect(hall.sentence).toHaveText(

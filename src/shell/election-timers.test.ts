@@ -145,7 +145,7 @@ describe("without a range", () => {
       "elm is a candidate",
       "elm leads",
     ]);
-    expect(steps[1]?.explanation).toBe("No heartbeat to it has been seen for 2.4 s.");
+    expect(steps[1]?.explanation).toBe("No heartbeat to it was seen for 2.4 s.");
 
     const follow = (name: string): number => {
       const [time, subject = ""] = name.split("-");

@@ -34,7 +34,7 @@ test("failed rounds that outlast a cut draw it, if they name it", { tags: "long"
   const cuts = sessionElections(live).flatMap((election) => {
     const replay = replayOf(live, election)!;
     return replay.folded
-      .filter(({ explanation }) => explanation.includes("had split into"))
+      .filter(({ explanation }) => explanation.includes("The split left"))
       .map((step) => cutsInSlowMotion({ replay: { ...replay, steps: [step] }, step: 0 }, live));
   });
   expect(new Set(cuts.map((each) => each?.split?.sides.length))).toEqual(new Set([2]));

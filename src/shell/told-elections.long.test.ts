@@ -2,7 +2,6 @@
 import { expect, it } from "vitest";
 import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
 import { readRecording } from "../../tests/support/app/told-sentences.ts";
-import { drawnRefusals } from "../core/history/tell/election-replay/index.ts";
 
 const pfsd = readRecording("../lectures/pfsd-failed-round", undefined, true);
 const plain = readRecording("../lectures/plain-cut-off-leader", undefined, true);
@@ -38,30 +37,33 @@ it("explains the rings, and is calm only while heartbeats arrive", () => {
   expect(sentencesOf(plain).join()).not.toContain("rings");
 });
 
-it("tells a failed round as the first refusal, the other candidacies, and the next timeout", () => {
+it("tells the race of the timers, the first request, and the failed round as one aside", () => {
   const { folded = [] } = replaysIn(pfsd.page.live)[0]?.replay ?? {};
-  expect(folded.map(({ headline, explanation }) => `${headline} ${explanation}`)).toEqual([
-    "host-1 goes down. It was the leader of term 1.",
-    "host-2’s election timer runs out. Its last heartbeat came 4.1 s ago. Its timeout is random, between 3 and 6 s.",
-    "host-2 is refused in term 2. Unlike in the Raft paper, a pfsd follower refuses until it times out itself.",
-    "Nobody wins term 2. host-3, host-4 and host-5 time out too, and each votes for itself.",
-    "host-2’s election timer runs out again. In a new term, everyone has a new vote.",
-    "host-2 asks for votes in term 3. It votes for itself. A majority takes 3 of 5.",
-    "host-3 and host-5 vote for host-2. With its own vote, host-2 has 3 of 5: a majority.",
-    "host-2 leads term 3. host-3 and host-5 voted for it. The vote of host-4 came later.",
+  expect(
+    folded.map(({ headline, explanation, messages }) => [
+      `${headline} ${explanation}`.trim(),
+      messages.length,
+    ]),
+  ).toEqual([
+    ["host-1 goes down. It was the leader of term 1.", 0],
+    ["host-2’s timer runs out first. Timeouts are random: 3 to 6 s.", 0],
+    ["host-2 asks for votes in term 2. It votes for itself.", 3],
+    ["Nobody wins term 2. Unlike Raft’s, pfsd’s followers refuse until they time out.", 0],
+    ["host-2 times out again, and asks for votes in term 3.", 3],
+    ["host-3 and host-5 vote for host-2. With its own, 3 of 5: a majority.", 2],
+    ["host-2 leads term 3. host-4 voted for it too.", 3],
   ]);
 
-  const refused = folded[2]!;
-  expect(
-    drawnRefusals(refused).map(({ voter, text }) => [refused.cluster.nodes.get(voter)?.role, text]),
-  ).toEqual(Array.from({ length: 3 }, () => ["follower", "pfsd: hadn’t timed out"]));
-  expect(folded[3]?.messages).toEqual([]);
+  expect(folded[1]?.race?.timers.size).toBe(4);
+  const members = [...(folded.at(-1)?.cluster.nodes.values() ?? [])];
+  expect(members.filter(({ role }) => role === "candidate")).toEqual([]);
 });
 
 it("says without terms whose heartbeats stopped, which leader is newer, and who gave up", () => {
   const { folded = [] } = replaysIn(plain.page.live).at(-1)?.replay ?? {};
-  expect(folded[0]?.explanation).toBe(
-    "No heartbeat to it from node-3, the leader, has been seen for 4.9 s.",
+  expect(folded[0]?.headline).toContain("node-3");
+  expect(folded.find(({ timedOut }) => timedOut)?.explanation).toBe(
+    "No heartbeat to it was seen for 4.9 s.",
   );
   expect(sentencesOf(plain)).toEqual(
     expect.arrayContaining([

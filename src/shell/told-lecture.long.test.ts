@@ -8,7 +8,6 @@ import { openPlayhead } from "../app/playback/past-playhead.ts";
 import { Drawing } from "../app/store/drawing.ts";
 import { replicatedLogOf } from "../app/store/replicated-log.ts";
 import { instant } from "../core/base/index.ts";
-import { drawnRefusals } from "../core/history/tell/election-replay/index.ts";
 import { findLastWrite } from "../app/slow-motion/index.ts";
 
 const { told, page } = readRecording("../lectures/pfsd-writes-and-restarts");
@@ -76,35 +75,34 @@ it("tells each restart in Raft's words", () => {
   ]);
 });
 
-it("makes one aside of a cut-off member's campaigns, and keeps its single steps", () => {
+it("tells none of a cut-off member's campaigns, and keeps its single steps", () => {
   const { replay } = replaysIn(page.live).find(({ span }) => span.leadership?.term === 27) ?? {};
   const { folded = [], steps } = replay ?? {};
   expect(folded.map(({ label }) => label)).toEqual([
     "host-5 goes down",
     "host-1 times out",
-    "host-1 is refused",
+    "host-1 asks for votes in term 26",
     "Term 26: nobody wins",
-    "host-1 times out",
     "host-1 asks for votes in term 27",
     "2 nodes vote yes",
     "host-1 leads",
   ]);
-  expect(folded[2]?.explanation).toContain("Meanwhile host-4 is cut off, and campaigns in vain.");
+  expect(steps?.map(({ label }) => label)).toContain("host-4 tries again");
   expect(singlesOf(folded)).toEqual(steps);
   expect(cards.at(-1)).toContain("host-1 won after at least 2 rounds.");
 });
 
-it("has a reason at each voter that refuses", () => {
+it("has a reason in the sentence of each refusal", () => {
   const steps = replaysIn(page.live).flatMap(({ replay }) => replay?.steps ?? []);
   const refusals = steps.filter(({ messages }) => messages[0]?.vote === "refused");
-  const reasons = refusals.map((step) => drawnRefusals(step)[0]?.text.replace(/\d+$/, "N"));
+  const reasons = refusals.map((step) => step.explanation.replaceAll(/\d+/g, "N"));
   expect(new Set(reasons)).toEqual(
     new Set([
-      "pfsd: hadn’t timed out",
-      "pfsd: leaders don’t vote",
-      "voted for itself",
-      "voted for host-N",
-      "already in term N",
+      "Unlike Raft’s, pfsd’s followers refuse until they time out.",
+      "Unlike Raft’s, pfsd’s leaders refuse, and stay.",
+      "It has already voted for itself in term N.",
+      "It has already voted for host-N in term N.",
+      "It is already in term N, not N.",
     ]),
   );
 });
@@ -126,7 +124,7 @@ it("claims no commit, restart or reason that an exporter without extensions does
 
   const steps = replaysIn(plain.page.live).flatMap(({ replay }) => replay?.steps ?? []);
   expect(steps.some(({ messages }) => messages[0]?.vote === "refused")).toBe(true);
-  expect(steps.flatMap(drawnRefusals)).toEqual([]);
+  expect(steps.flatMap(({ refusals = [] }) => refusals)).toEqual([]);
   expect(plain.sentence()).toContain("a is back");
   expect(plain.told.map(({ text }) => text).join()).not.toMatch(/stored|committed|restart/);
   expect(lostWriteCards(plain.page.live)).toEqual([]);

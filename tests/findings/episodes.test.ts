@@ -66,7 +66,7 @@ it("remembers three sides after they have healed, and explains the failed rounds
     expect.stringMatching(/^No working leader for 16\.\d s: The cluster was split into 3 sides/),
   ]);
   expect(replays[0]!.folded.map(({ explanation }) => explanation).join()).toContain(
-    "split into 3 sides",
+    "The split left no candidate a majority.",
   );
 });
 

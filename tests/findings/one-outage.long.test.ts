@@ -86,7 +86,7 @@ it("counts from the leader's death while two frozen voters are too few to elect 
   );
   const { cards, live } = watchRun("../lectures/pfsd-two-frozen");
   const steps = replaysIn(live).at(-1)?.replay?.folded ?? [];
-  expect(steps.map(({ explanation }) => explanation).join()).toContain("host-1 is in reach again.");
+  expect(steps.map(({ headline }) => headline)).toContain("host-1 is back.");
   expect(cards.map(({ text }) => text).join("\n")).toMatch(/for 43\.0 s.*at least 16 rounds/);
 });
 
@@ -104,7 +104,7 @@ it("names the member whose short log spoiled a long election", () => {
     ({ replay }) => replay?.folded ?? [],
   );
   expect(steps.find(({ spoiler }) => spoiler)?.explanation).toContain(
-    "host-1 stood at least 6 times with a log that was behind.",
+    "host-1’s log was behind at least 6 times.",
   );
 });
 

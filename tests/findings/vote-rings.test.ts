@@ -145,7 +145,7 @@ it("says that too few voters were in reach, although more rounds failed for anot
   become("b", "leader", 9);
   pass(1_500);
   expect(folded().find(({ withoutMajority }) => withoutMajority)?.explanation).toContain(
-    "Term 2 and 2 more: Only 2 of 5 voters were in reach, and a majority takes 3.",
+    "Only 2 of 5 were in reach.",
   );
 });
 

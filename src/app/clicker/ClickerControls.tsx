@@ -70,6 +70,5 @@ function nameOf(stop: Stop, { session, cluster }: AppState): string | undefined 
   if (stop.type === "return") {
     return session && text.return(memberNames(session, cluster)(stop.member));
   }
-  if (stop.type !== "election") return text[stop.type](stop.entry.index);
-  return session && text.election(memberNames(session, cluster)(stop.election.winner ?? ""));
+  return stop.type === "election" ? text.election : text.write(stop.entry.index);
 }

@@ -23,7 +23,7 @@ test("a real write's replay opens with the report of its commit", async () => {
   }
 
   await Promise.resolve();
-  expect(store.getState().slowMotion?.replay.title).toBe("How entry 10 was committed");
+  expect(store.getState().slowMotion?.replay.title).toMatch(/^Write [A-Z]$/);
 });
 
 test.each([

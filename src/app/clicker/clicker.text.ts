@@ -4,11 +4,10 @@ export const clickerText = {
   name: "Wait for clicker",
   hint: "Open each election, write and return in slow motion. Page Down or → goes on.",
   next: (stop: string, more: number) => `Next: ${stop}${more > 0 ? ` (+${more})` : ""}`,
-  election: (winner: string) => `${winner}’s election`,
+  election: "an election",
   write: (index: number) => `a write, entry ${index}`,
   request: "a write",
   return: (member: string) => `${member} returns`,
-  "lost write": (index: number) => `a lost write, entry ${index}`,
   burst: (count: number, first: number, last: number) =>
     `${count} writes, entries ${first} to ${last}`,
   burstOutcome: "They came in one burst, and are committed.",

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { replaysIn, watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { requireValue } from "../../core/base/index.ts";
-import { foldAround, unfoldedStepIndex, toggleFolding } from "./folding.ts";
+import { foldAround, singlesOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
 
 function told(name: string, election = 0) {
   const { live, cards } = watchRun(name);
@@ -11,19 +11,18 @@ function told(name: string, election = 0) {
   return { replay, sentences, cards: cards.map(({ text }) => text).join("\n") };
 }
 
-test("an election of five pfsd daemons has eight steps", { tags: "long" }, () => {
+test("an election of five pfsd daemons has seven steps", { tags: "long" }, () => {
   const { replay, sentences } = told("pfsd-five-host-2");
   expect(replay.folded.map(({ label }) => label)).toEqual([
     "host-1 goes down",
     "host-4 times out",
-    "host-4 is refused",
+    "host-4 asks for votes in term 2",
     "Term 2: nobody wins",
-    "host-4 times out",
     "host-4 asks for votes in term 3",
     "2 nodes vote yes",
     "host-4 leads",
   ]);
-  expect(sentences[2]).toContain("a pfsd follower refuses until it times out");
+  expect(sentences[3]).toContain("pfsd’s followers refuse until they time out");
 });
 
 test(
@@ -31,16 +30,17 @@ test(
   { tags: "long" },
   () => {
     const { replay, sentences } = told("pfsd-seven-leaders-host-3", -1);
-    expect(sentences[1]).toMatch(/terms 17 to 25\. 2 of 3 voters were down/);
-    expect(sentences[2]).toMatch(/^host-1 is back\./);
+    expect(sentences[2]).toMatch(/terms 17–25\. 2 of 3 voters were down/);
+    expect(sentences[3]).toMatch(/^host-1 is back\./);
     const singles = replay.steps.map(({ headline, explanation }) => headline + explanation);
     expect(singles.join()).not.toMatch(/split|host-2 tries again in term 28/);
   },
 );
 
-test("card and slow motion begin with the reply that deposed the leader", () => {
+test("card and slow motion name the reply that deposed the leader, after the request behind it", () => {
   const { sentences, cards } = told("pfsd-deposed");
-  for (const text of [sentences[0], cards]) {
+  expect(sentences[0]).toContain("host-1 asks for votes in term 16.");
+  for (const text of [sentences[1], cards]) {
     expect(text).toMatch(/host-5.* deposed. host-1 answered it with the higher term 16/);
   }
 });
@@ -52,10 +52,10 @@ test("every single step has its number in a link, folded or not", () => {
   for (const [index, single] of replay.steps.entries()) {
     const place = foldAround(replay, index);
     const shown = place.replay.steps[place.step];
-    expect([unfoldedStepIndex(place), (shown?.parts?.[0] ?? shown) === single]).toEqual([
-      index,
-      true,
-    ]);
+    // A request that begins with a timeout stands for that and for its candidacy.
+    const within = index - (unfoldedStepIndex(place) ?? NaN);
+    expect(singlesOf(shown ? [shown] : [])[within]).toBe(single);
+    expect(within).toBeLessThanOrEqual(shown?.parts?.[0]?.timedOut ? 1 : 0);
   }
 
   const unfolded = toggleFolding(foldAround(replay, 0));

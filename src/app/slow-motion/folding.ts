@@ -21,7 +21,8 @@ export function unfoldedStepIndex({ replay: { steps }, step }: Place): number | 
 
 /**
  * Folds a replay, and returns it with the position of the single step `index`. The group that
- * contains this step is left unfolded, unless the step is its first and `isUnfolded` is false.
+ * contains this step is left unfolded, unless `isUnfolded` is false and the step is its first, not
+ * counting a timeout.
  */
 export function foldAround(replay: Replay, index: number | undefined, isUnfolded = false): Place {
   if (replay.type !== "election") return { replay, step: index ?? 0 };
@@ -36,7 +37,8 @@ export function foldAround(replay: Replay, index: number | undefined, isUnfolded
 
   const { parts = [] } = folded[place] ?? {};
   const within = single ? parts.indexOf(single) : -1;
-  return within > 0 || (within === 0 && isUnfolded)
+  const isInside = parts.slice(0, Math.max(0, within)).some(({ timedOut }) => !timedOut);
+  return isInside || (within >= 0 && isUnfolded)
     ? { replay: { ...replay, steps: folded.toSpliced(place, 1, ...parts) }, step: place + within }
     : { replay: { ...replay, steps: folded }, step: place };
 }

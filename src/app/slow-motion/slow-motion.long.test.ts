@@ -71,17 +71,16 @@ describe("real daemons", () => {
     const { steps, sentences, terms } = told(watchRun("pfsd-killed-leader").live);
     expect(steps.map(({ offset }, n) => `${formatExactOffset(offset)} ${sentences[n]}`)).toEqual([
       "+0.000 s host-1 goes down. It was the leader of term 1.",
-      "+2.251 s host-2’s election timer runs out. No heartbeat to it has been seen for 3.3 s.",
+      "+2.251 s host-2 times out. No heartbeat to it was seen for 3.3 s.",
       "+2.251 s host-2 is a candidate in term 2. It votes for itself.",
-      "+2.401 s host-2 asks host-3 for its vote. A majority takes 2 of 3.",
-      "+2.440 s host-3 refuses host-2. It stays in term 1, and does not join term 2.",
+      "+2.401 s host-2 asks host-3 for its vote. It needs 2 of 3.",
+      "+2.440 s host-3 refuses host-2. It stays in term 1, behind term 2.",
       "+4.230 s host-3 is a candidate in term 2, too. It votes for itself.",
-      "+4.345 s host-3 asks host-2 for its vote. A majority takes 2 of 3.",
+      "+4.345 s host-3 asks host-2 for its vote. It needs 2 of 3.",
       "+4.345 s host-2 refuses host-3. It has already voted for itself in term 2.",
-      "+7.500 s host-2 tries again in term 3. " +
-        "The votes of term 2 were split: nobody got the 2 needed.",
-      "+7.614 s host-2 asks host-3 for its vote. A majority takes 2 of 3.",
-      "+7.650 s host-3 votes for host-2. With its own vote, host-2 has 2 of 3: a majority.",
+      "+7.500 s host-2 tries again in term 3. It votes for itself.",
+      "+7.614 s host-2 asks host-3 for its vote. It needs 2 of 3.",
+      "+7.650 s host-3 votes for host-2. With its own, 2 of 3: a majority.",
       "+7.701 s host-2 leads term 3. host-3 voted for it.",
     ]);
 
@@ -91,15 +90,15 @@ describe("real daemons", () => {
   test("a late vote is not counted, and an election behind a cut is not dated", () => {
     const { live } = watchRun("pfsd-five-host-2");
     expect(told(live).tallies.at(-1)).toBe("3 of 5 votes");
-    expect(told(live).sentences.at(-1)).toContain("The vote of host-5 came later.");
+    expect(told(live).sentences.at(-1)).toContain("host-5 voted later.");
     expect(told(live, 2).sentences.at(-1)).toContain("Its election was not seen");
   });
 
   test("a pre-vote is no vote, and a role that is reported late is dated by its requests", () => {
     const { sentences, steps, votes } = told(watchRun("hashicorp-frozen-leader").live);
-    expect(sentences[6]).toMatch(/^b would vote for c\. .* would have 2 of 3/);
+    expect(sentences).toContainEqual(expect.stringMatching(/^b would vote for c\. .*2 of 3/));
     expect(steps[0]?.label).toBe("a does not answer");
-    expect(steps[3]?.offset).toBe(steps[2]?.offset);
+    expect(steps[2]?.offset).toBe(steps[1]?.offset);
     expect(votes).toBe("2 vote requests, 1 granted");
   });
 });
@@ -149,7 +148,7 @@ describe("causal order", () => {
         .join(""),
     ).toBe("122211");
 
-    expect(sentences.at(-1)).toBe("e votes for b. By now, that attempt of b is over.");
+    expect(sentences.at(-1)).toBe("e votes for b. That attempt is over by now.");
   });
 
   test("a role that is reported before its term is one candidacy", () => {
@@ -175,8 +174,8 @@ describe("causal order", () => {
   });
 
   test("a winner has won although a lone candidate is terms ahead", () => {
-    const { page, title } = afterCrash("b c d e", 1, [change("e", "candidate", 9), stands, wins]);
-    expect(title).toBe("How b was elected");
+    const { page, labels } = afterCrash("b c d e", 1, [change("e", "candidate", 9), stands, wins]);
+    expect(labels.at(-1)).toBe("b leads");
     expect(shownIn(page).cards[0]?.text).toContain("b asked for votes and was elected");
   });
 });
@@ -193,29 +192,31 @@ describe("two candidacies without terms", () => {
   const second = [change("d", "candidate"), event("d", "c", "pick-me"), change("d", "leader")];
   const fold = (messages: readonly object[]) =>
     afterCrash("b c d e", undefined, [...messages, ...second])
-      .folded.slice(1, 3)
+      .folded.slice(1, -1)
       .map(({ headline, explanation }) => `${headline} ${explanation}`.trim());
 
-  test.each(["follower", "candidate"])("the loser has its own step, if it ends as a %s", (role) => {
-    expect(fold([...first, change("b", role)])).toEqual([
-      "b became a candidate, but was not seen to win this time. It sent “pick-me” to 3 nodes, and got “gladly” from c and “never” from d and e.",
-      "d is a candidate. d sends “pick-me” to c.",
-    ]);
-  });
+  test.each(["follower", "candidate"])(
+    "the loser has its own steps, if it ends as a %s",
+    (role) => {
+      expect(fold([...first, change("b", role)])).toEqual([
+        "b is a candidate. b sends “pick-me” to 3 nodes.",
+        "This round shows no winner.",
+        "d is a candidate. d sends “pick-me” to c.",
+      ]);
+    },
+  );
 
   test("a candidate is a rival only until it gives up", () => {
     const stood = change("b", "candidate");
-    expect(fold([stood])[0]).toContain("b is a candidate, too.");
-    expect(fold([stood, change("b", "follower")])[0]).toBe(
-      "b became a candidate, but was not seen to win this time.",
-    );
+    expect(fold([stood])).toEqual(["d is a candidate. d sends “pick-me” to c."]);
+    expect(fold([stood, change("b", "follower")])[0]).toBe("This round shows no winner.");
   });
 });
 
 const log = (lastLogIndex: number, lastLogTerm: number) => ({ lastLogIndex, lastLogTerm });
 
 test.each([
-  [[reply("c", "b", 5, false)], "It is already in term 5, and the request is for term 3."],
+  [[reply("c", "b", 5, false)], "It is already in term 5, not 3."],
   [[reply("c", "d", 3, true), reply("c", "b", 3, false)], "It has already voted for d in term 3."],
   [
     [reply("c", "b", 3, false), change("c", "candidate", 3)],
@@ -227,7 +228,7 @@ test.each([
   ],
   [
     [reply("c", "b", 3, false), change("c", "follower", 3, log(4, 2))],
-    "It has a newer log: its last entry is of term 2, not 1.",
+    "It has a newer log: last term 2, not 1.",
   ],
   [[change("c", "follower", 3, log(7, 1)), reply("c", "b", 3, false)], "No reason is given."],
 ])("a refusal has the reason that the stream shows: %#", (messages, reason) => {
@@ -268,10 +269,7 @@ describe("without terms or payloads", () => {
     ]);
 
     expect(folded[2]?.headline).toBe("c and e send “aye” to b.");
-    expect([folded[2]?.explanation, tallies.join("")]).toEqual([
-      "d refuses b. No reason is given.",
-      "",
-    ]);
+    expect([folded[2]?.parts?.[1]?.headline, tallies.join("")]).toEqual(["d refuses b.", ""]);
   });
 
   test("no candidate is invented", () => {

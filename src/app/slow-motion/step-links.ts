@@ -58,13 +58,20 @@ export function nameSteps(steps: readonly ReplayStep[], clock: LinkClock): reado
   return steps.map(({ at }, index) => `${clock(at)}-${subjects[index]?.[0]}`);
 }
 
+/** The steps that have a number in older links, in the order of those numbers. */
+export function numberedIn(steps: readonly ReplayStep[]): readonly ReplayStep[] {
+  return steps
+    .filter(({ isUnnumbered }) => !isUnnumbered)
+    .toSorted((a, b) => (a.linkOrder ?? 0) - (b.linkOrder ?? 0));
+}
+
 /**
  * The index of the linked step among the single steps. A name gives the nearest step with its
  * subject, or else the nearest of all.
  */
 export function findStep(steps: readonly ReplayStep[], link: StepLink, clock: LinkClock): number {
   if (typeof link === "number") {
-    const step = steps.filter(({ isUnnumbered }) => !isUnnumbered)[link];
+    const step = numberedIn(steps)[link];
     return step ? steps.indexOf(step) : steps.length;
   }
   const matches = subjectsOf(steps).map((subjects) => subjects.includes(link.subject));
@@ -84,11 +91,9 @@ export function numberAcrossGaps(
   time: number,
   clock: LinkClock,
 ): number {
-  const first = steps
-    .filter(({ isUnnumbered }) => !isUnnumbered)
-    .findLastIndex(
-      ({ kind, at }) => kind === "gap" && at > span.incident.begin && clock(at) < time,
-    );
+  const first = numberedIn(steps).findLastIndex(
+    ({ kind, at }) => kind === "gap" && at > span.incident.begin && clock(at) < time,
+  );
   return Math.max(0, first) + number;
 }
 

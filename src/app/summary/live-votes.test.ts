@@ -185,10 +185,8 @@ it("blames failed rounds on the lack of a majority, and gives the restart a step
   stand(5);
   for (const voter of "ac") answer(voter, { term: 5, granted: true });
   report("b", "leader", 5);
-  const [, failed, back] = replaysIn(page.live).at(-1)?.replay?.folded ?? [];
-  expect(failed?.explanation).toBe(
-    "No candidate was seen to reach a majority, which takes 3 of the 5 voters.",
-  );
+  const [, , failed, back] = replaysIn(page.live).at(-1)?.replay?.folded ?? [];
+  expect(failed?.explanation).toBe("Too few were seen to answer.");
   expect(back?.headline).toBe("a is back.");
 });
 

@@ -1,4 +1,5 @@
 /** For tests: a session's replays, and their steps as links number them. */
+import { numberedIn } from "../../../src/app/slow-motion/step-links.ts";
 import { writeReplayOf } from "../../../src/app/slow-motion/writes.ts";
 import type { Session } from "../../../src/app/store/index.ts";
 import { replicatedLogOf } from "../../../src/app/store/replicated-log.ts";
@@ -26,7 +27,7 @@ function describeStep({ kind, write, changes, messages, cluster }: ReplayStep): 
 
 /** Makes one line of a replay, in which each step has the number that a link gives it. */
 export function numberedSteps({ title, steps }: LinkedReplay): string {
-  const numbered = steps.filter(({ isUnnumbered }) => !isUnnumbered);
+  const numbered = numberedIn(steps);
   return `${title}: ${numbered.map((step, index) => `${index + 1} ${describeStep(step)}`).join("; ")}\n`;
 }
 

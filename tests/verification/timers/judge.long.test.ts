@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { judge } from "./judge.ts";
+import { instant } from "../../../src/core/base/index.ts";
+import { judge, stepMistakes } from "./judge.ts";
 import { trialOf } from "./trial.ts";
 
 test("the judge catches a range that promises too much time", () => {
@@ -17,5 +18,25 @@ test("the judge catches rings and steps of timers that were never restarted, and
   expect([...judge({ ...trial, truth }).mistakes.keys()]).toEqual([
     "a ring was refilled, and the timer was not",
     "the step's timer did not run out then",
+    "a timer had another time left",
   ]);
+});
+
+test.each([
+  [{ timeoutMs: 5_000, leftMs: 1_000 }, [5_000], []],
+  [{ timeoutMs: 5_500, leftMs: 1_000 }, [5_000], ["a timeout had another length"]],
+  [{ timeoutMs: 5_000, leftMs: 500 }, [5_000], ["a timer had another time left"]],
+  [
+    { timeoutMs: 3_200, leftMs: 0 },
+    [3_200],
+    ["another timer ran out first", "a timer had another time left"],
+  ],
+])("the judge holds the race's timer %j against timeouts at %j", (timer, timeouts, expected) => {
+  const truth = new Map([
+    ["a", { restarts: [0], calls: [], timeouts: [4_000] }],
+    ["b", { restarts: [0], calls: [], timeouts }],
+  ]);
+  const race = { longestMs: 6_000, timers: new Map([["b", timer]]) };
+  const mistakes = [...stepMistakes({ timedOut: "a", at: instant(4_000), race }, truth)];
+  expect(mistakes.map(([mistake]) => mistake)).toEqual(expected);
 });

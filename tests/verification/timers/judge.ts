@@ -3,6 +3,7 @@ import { sessionElections } from "../../../src/app/slow-motion/index.ts";
 import { describeHeartbeats } from "../../../src/app/summary/heartbeat-summary.ts";
 import { summaryText } from "../../../src/app/summary/summary.text.ts";
 import { instant } from "../../../src/core/base/index.ts";
+import type { ReplayStep } from "../../../src/core/history/tell/election-replay/index.ts";
 import { findOverdueHeartbeats } from "../../../src/core/picture/scene/overdue-heartbeats.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import type { Trial } from "./trial.ts";
@@ -79,15 +80,38 @@ export function judge({ stream, truth, isSound, mayOmitCalls }: Trial): Verdict 
   }
 
   for (const election of sessionElections(live)) {
-    for (const { timedOut, at } of viewed.replayOf(election)?.steps ?? []) {
-      if (timedOut === undefined) continue;
+    const { steps = [], folded = [] } = viewed.replayOf(election) ?? {};
+    for (const step of new Set([...steps, ...folded])) {
+      if (step.timedOut === undefined) continue;
       read.steps += 1;
-      const hasRunOut = hasAny(truth.get(timedOut)!.timeouts, at - POLL_MS, at + SLACK_MS);
-      check(hasRunOut, "the step's timer did not run out then", timedOut, at);
+      for (const [mistake, uuid] of stepMistakes(step, truth)) check(false, mistake, uuid, step.at);
     }
   }
 
   return { read, mistakes };
+}
+
+/** What is wrong about the timers in a step in which one runs out, each with its member. */
+export function* stepMistakes(
+  { timedOut = "", at, race, parts }: Pick<ReplayStep, "timedOut" | "at" | "race" | "parts">,
+  truth: Trial["truth"],
+): Generator<readonly [string, string]> {
+  // Of a member that comes back, a folded step says only that its timer ran out while it was away.
+  const { timeouts, restarts } = truth.get(timedOut)!;
+  const since = parts ? (restarts.findLast((each) => each < at - POLL_MS) ?? 0) : at - POLL_MS;
+  if (!hasAny(timeouts, Math.min(since, at - POLL_MS), at + SLACK_MS)) {
+    yield ["the step's timer did not run out then", timedOut];
+  }
+
+  for (const [uuid, { timeoutMs, leftMs }] of race?.timers ?? []) {
+    const own = truth.get(uuid)!;
+    const start = at + leftMs - timeoutMs;
+    const end = own.timeouts.find((each) => each > start + SLACK_MS) ?? Infinity;
+    const restart = own.restarts.findLast((each) => each < end) ?? -Infinity;
+    if (end < at - POLL_MS) yield ["another timer ran out first", uuid];
+    if (Math.abs(end - restart - timeoutMs) > POLL_MS) yield ["a timeout had another length", uuid];
+    if (Math.abs(end - at - leftMs) > POLL_MS) yield ["a timer had another time left", uuid];
+  }
 }
 
 function hasAny(instants: readonly number[], from: number, until: number): boolean {

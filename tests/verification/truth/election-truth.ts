@@ -100,7 +100,7 @@ export class ElectionTruth {
   }
 
   #hasTrueReason({ headline, explanation }: ReplayStep): boolean {
-    const [, first, last = first] = /^Nobody wins terms? (\d+)(?: to (\d+))?/.exec(headline) ?? [];
+    const [, first, last = first] = /^Nobody wins terms? (\d+)(?:–(\d+))?/.exec(headline) ?? [];
     for (let term = Number(first); term <= Number(last); term++) {
       if (this.#of(term).isWon) return false;
     }
@@ -110,7 +110,7 @@ export class ElectionTruth {
     if (/were split|did not get/.test(explanation) && isWon) return false;
     if (down === undefined) return true;
 
-    if (/were split|each voted for itself/.test(explanation)) {
+    if (/were split|Each candidate voted for itself/.test(explanation)) {
       return [...votes].filter(([voter, vote]) => voter === vote).length > 1;
     }
 

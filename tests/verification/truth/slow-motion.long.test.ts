@@ -105,7 +105,7 @@ function checkReplays(frames: Frames, truth: ElectionTruth): number {
   const faults: string[] = [];
   let count = 0;
   for (const { span, replay } of replaysIn(live)) {
-    const { steps = [], sections = [], folded = [] } = replay ?? {};
+    const { steps = [], sections = [], folded = [], notes = [] } = replay ?? {};
     if (replay) faults.push(...truth.contradictions(replay));
     const parts = folded.flatMap((step) => step.parts ?? step);
     const shown = new Set<number>();
@@ -142,7 +142,7 @@ function checkReplays(frames: Frames, truth: ElectionTruth): number {
       );
 
       // Of a long election, the step with the request may be left out.
-      const isAsked = steps.length === 200 || requests.every(({ record }) => shown.has(record));
+      const isAsked = notes.length > 0 || requests.every(({ record }) => shown.has(record));
       check(step, "follows its request", isAsked);
 
       for (const { record, source, target, details } of messages) {

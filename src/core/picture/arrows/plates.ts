@@ -91,37 +91,6 @@ export function pill(text: string, { theme, color, size }: Ink, vote?: VoteOutco
   return { text, vote, width, height, key: `pill ${color} ${size} ${vote} ${text}`, paint };
 }
 
-/** The reason for a refusal, in two lines of about equal length, so that it fits beside a node. */
-export function refusalNote(text: string, { theme, color, size }: Ink): Plate {
-  const words = text.split(" ");
-  const widthOf = (lines: readonly string[]): number =>
-    Math.max(...lines.map((line) => textWidth(line, size, true)));
-  const [lines = []] = words
-    .map((_, n) => [words.slice(0, n + 1).join(" "), words.slice(n + 1).join(" ")])
-    .toSorted((a, b) => widthOf(a) - widthOf(b));
-
-  const letters = widthOf(lines);
-  const width = (letters + size) | 1;
-  const height = (size * 2.9) | 1;
-  const look = { size, weight: 600, color, anchor: "middle", maxWidth: letters + 6 } as const;
-
-  const paint = (pen: Pen): void => {
-    for (const [inset, ground] of [
-      [0, color],
-      [2, PALETTES[theme].surface],
-    ] as const) {
-      const across = width - 2 * inset;
-      const down = height - 2 * inset;
-      pen.rect({ x: -across / 2, y: -down / 2, width: across, height: down }, ground, 1, 8 - inset);
-    }
-    for (const [n, line] of lines.entries()) {
-      pen.text(line, 0, size * (BASELINE + 1.15 * (n - 0.5)), look);
-    }
-  };
-
-  return { text, width, height, key: `refusal ${color} ${size} ${text}`, paint };
-}
-
 /** A vote's mark without text, for an arrow that has no room for a pill. */
 export function voteMark(vote: VoteOutcome, { theme, color, size }: Ink): Plate {
   const paint = (pen: Pen): void =>

@@ -5,8 +5,7 @@ import { VOTE_MARKS } from "../theme/index.ts";
 import type { Arrow } from "./arrow.ts";
 import type { Board } from "./board.ts";
 import { type Curve, lengthOf } from "./curve.ts";
-import { edgeText, pill, word } from "./plates.ts";
-import { labelRefusals } from "./refusal-labels.ts";
+import { edgeText, pill } from "./plates.ts";
 
 interface MemberPlaces {
   indexOf(uuid: string): number | undefined;
@@ -19,7 +18,7 @@ export interface StepArrow extends Arrow {
   readonly isNew: boolean;
 }
 
-/** With more messages than this, arrows are thinner, and equal answers share one label. */
+/** With more messages than this, arrows are thinner. */
 const FEW = 4;
 
 export function stepArrows({ requests, messages }: ReplayStep, places: MemberPlaces): StepArrow[] {
@@ -40,32 +39,30 @@ export function stepArrows({ requests, messages }: ReplayStep, places: MemberPla
   return [...arrows.values()];
 }
 
+/**
+ * Labels the longest of the step's new arrows, and if possible one that arrives. The others mean the
+ * same. Only the image of a whole election has both a yes and a no, and labels one of each.
+ */
 export function labelStep(board: Board, step: ReplayStep, arrows: readonly StepArrow[]): void {
-  labelRefusals(board, step, arrows);
-  board.labelEvenly(() => writeLabels(board, step, arrows));
-}
+  const said = new Set<StepMessage["vote"]>();
+  const sorted = arrows
+    .filter(({ isNew }) => isNew)
+    .toSorted(
+      (a, b) =>
+        Number(a.message.isLost) - Number(b.message.isLost) ||
+        lengthOf(b.curve) - lengthOf(a.curve),
+    );
 
-function writeLabels(board: Board, step: ReplayStep, arrows: readonly StepArrow[]): void {
-  const said = new Set<string>();
-  // Label this step's messages first, and put a shared label on the longest arrow.
-  const sorted = arrows.toSorted(
-    (a, b) => Number(b.isNew) - Number(a.isNew) || lengthOf(b.curve) - lengthOf(a.curve),
-  );
   for (const arrow of sorted) {
-    const { vote, details, label = details, isLost, isReply } = arrow.message;
+    const { vote, details, label = details, isLost } = arrow.message;
+    if (said.has(vote)) continue;
     const name = step.kind === "message" ? `“${edgeText(label)}”` : edgeText(details);
     const meaning = arrow.message.text ?? (vote === undefined ? name : VOTE_MARKS[vote].text);
 
     // “entries 3–6, lost” would say that the entries are lost, not just this message.
     const text = isLost ? `${meaning}, ${step.write ? "not delivered" : "lost"}` : meaning;
-    const isAnswer = step.kind === "write" ? isReply && vote !== undefined : isReply;
-    if (said.has(text) && !(isAnswer && step.messages.length <= FEW)) continue;
-
     const size = vote === undefined ? detailSizeOf(board.size) : board.size;
-    const labelled =
-      arrow.isNew && (!isLost || isReply || step.messages.every((each) => each.isLost))
-        ? board.label([arrow], (ink) => pill(text, ink, vote), { size, vote, isNeeded: true })
-        : board.label([arrow], (ink) => word(text, ink), { size });
-    if (labelled !== undefined) said.add(text);
+    const look = { size, vote, isNeeded: true };
+    if (board.label([arrow], (ink) => pill(text, ink, vote), look) !== undefined) said.add(vote);
   }
 }

@@ -1,5 +1,12 @@
 /** Chooses which nodes get a name in the picture, and what the lines under it say. */
-import { type Instant, type Point, clamp, instant } from "../../base/index.ts";
+import {
+  type Instant,
+  type Point,
+  clamp,
+  duration,
+  formatDuration,
+  instant,
+} from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -254,7 +261,10 @@ function withTimerWords(
   { uuid }: ClusterNode,
   { step, overdue }: LabelInput,
 ): string {
-  if (step?.timedOut === uuid) return "times out";
+  const timeoutMs = step?.race?.timers.get(uuid)?.timeoutMs;
+  const seconds = timeoutMs && formatDuration(duration(timeoutMs));
+  if (step?.timedOut === uuid) return seconds ? `${seconds}: first` : "times out";
+  if (seconds) return seconds;
   const isPlain = role === statusText("follower") || role === statusText("follower", true);
   return (isPlain && overdue?.get(uuid)) || role;
 }
@@ -282,19 +292,19 @@ function findHiddenValue(hasVotes: boolean, node: ClusterNode, { step }: LabelIn
 }
 
 /**
- * Marks the exporting node with the eye icon, unless a value needs its room. Returns the word for
+ * Marks the exporting node with the eye icon, unless a value needs its room or a step is shown. Returns the word for
  * its label, which only a node too small for the icon gets.
  */
-function markCurrent({ nodes, values }: Scene, i: number, node: ClusterNode): string {
+function markCurrent({ nodes, values, isStep }: Scene, i: number, node: ClusterNode): string {
   if (!node.isExporter) return "";
 
-  if (values.has(i)) {
+  if (values.has(i) || isStep) {
     nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
   } else {
     setFlag(nodes, i, NODE_FLAG.current);
   }
 
-  return (nodes.radii[i] ?? 0) < BADGE_RADIUS ? EXPORTER : "";
+  return !isStep && (nodes.radii[i] ?? 0) < BADGE_RADIUS ? EXPORTER : "";
 }
 
 /** The node's term, unless it may be out of date. */

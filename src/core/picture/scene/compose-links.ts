@@ -28,7 +28,8 @@ export function straightLink(nodes: SceneNodes, { from, to }: Link): Curve {
 }
 
 /** The links to draw. An arrow, a cut or a failing connection takes the place of its pair's link. */
-export function restingLinks({ links, arrows, cuts, failing }: Scene): readonly Link[] {
+export function restingLinks({ links, arrows, cuts, failing, isStep }: Scene): readonly Link[] {
+  if (isStep) return [];
   const drawn = [...arrows, ...cuts, ...(failing?.links ?? [])];
   return links.filter((link) => !drawn.some((other) => isSamePair(link, other)));
 }

@@ -25,7 +25,6 @@ interface NodeInput {
   readonly camera: Camera;
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
-  readonly step?: { readonly timedOut?: string } | undefined;
 }
 
 /**
@@ -57,9 +56,8 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
   nodes.spacing = (layout.spacing[usual] ?? 0) * camera.scale;
   for (const uuid of layout.pins) setFlag(nodes, layout.indexOf(uuid), NODE_FLAG.pinned);
 
-  // A timer that has run out is an empty ring, which alone would make its member the faintest.
-  for (const uuid of [input.selected, input.step?.timedOut]) {
-    if (uuid !== undefined) setFlag(nodes, layout.indexOf(uuid), NODE_FLAG.selected);
+  if (input.selected !== undefined) {
+    setFlag(nodes, layout.indexOf(input.selected), NODE_FLAG.selected);
   }
 
   if (input.hovered !== undefined) setFlag(nodes, layout.indexOf(input.hovered), NODE_FLAG.hovered);

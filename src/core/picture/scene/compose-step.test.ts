@@ -71,16 +71,13 @@ const labelsOf = ({ labels }: Scene) =>
 it("draws only the step's exchange, with the answer, the tally and all terms", () => {
   const { scene } = election()();
   expect(arrowsOf(scene)).toEqual(["n2 → n3 request-vote 2.5", "n3 ⇢ n2 request-vote-reply 4.5"]);
-  expect(textsOf(scene)).toEqual(["1 of 3 votes", "refused", "request-vote"]);
+  expect(textsOf(scene)).toEqual(["1 of 3 votes", "refused"]);
   expect(labelsOf(scene)).toEqual([
     ["inactive, was leader", undefined],
     ["candidate", 2],
     ["follower", 2],
   ]);
-  expect([scene.packets.count, (scene.nodes.flags[1] ?? 0) & NODE_FLAG.current]).toEqual([
-    0,
-    NODE_FLAG.current,
-  ]);
+  expect([scene.packets.count, (scene.nodes.flags[1] ?? 0) & NODE_FLAG.current]).toEqual([0, 0]);
 });
 
 it("rests during a step, and shows the present again afterwards", () => {
@@ -165,8 +162,19 @@ it("keeps a pinned node whole when the stage narrows", () => {
   expect((scene.nodes.x[0] ?? NaN) + (scene.nodes.reach[0] ?? NaN)).toBeLessThan(PHONE.width);
 });
 
-it("makes the member whose timer runs out stand out", () => {
-  const { scene } = election({ timedOut: "n3", messages: [], requests: [] })();
-  expect(labelsOf(scene)[2]).toEqual(["times out", 2]);
-  expect((scene.nodes.flags[2] ?? 0) & NODE_FLAG.selected).toBe(NODE_FLAG.selected);
+it("writes the timeouts of a race in place of the roles, and circles nobody", () => {
+  const timeout = { timedOut: "n3", messages: [], requests: [] };
+  expect(labelsOf(election(timeout)().scene)[2]).toEqual(["times out", 2]);
+
+  const timers = new Map([
+    ["n3", { timeoutMs: 3_800, leftMs: 0 }],
+    ["n4", { timeoutMs: 5_100, leftMs: 1_300 }],
+  ]);
+  const { scene } = election({ ...timeout, race: { longestMs: 6_000, timers } }, 5)();
+  expect(
+    labelsOf(scene)
+      .slice(2)
+      .map(([role]) => role),
+  ).toEqual(["3.8 s: first", "5.1 s", "follower"]);
+  expect((scene.nodes.flags[2] ?? 0) & NODE_FLAG.selected).toBe(0);
 });

@@ -17,6 +17,8 @@ export interface SceneTimer extends TimerRing, KnownTimer {
   readonly share: number;
   /** The last part of the timeout, in which the timer may run out. It is 0 if its end is known. */
   readonly doubt: number;
+  /** In a race, the share by which all rings run down together before they stop. */
+  readonly run?: number;
 }
 
 interface ComposedTimers {
@@ -76,10 +78,23 @@ export function composeTimers(
     );
 
     const size = voteRings.get(i)?.timer ?? ring;
-    rings.push({ ...size, ...timer, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0, share, doubt });
+    const place = { ...size, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0 };
+    rings.push({ ...timer, ...place, share, doubt, ...raceOf(uuid, step) });
   }
 
   return { rings, nextAt: (step ?? picture.held) === undefined ? nextAt : Infinity };
+}
+
+/** In a race all rings have one scale, and those whose timeouts are known are solid. */
+function raceOf(uuid: string, step: ReplayStep | undefined): Partial<SceneTimer> | undefined {
+  if (step?.race === undefined) return undefined;
+  const {
+    timedOut = "",
+    race: { timers, longestMs },
+  } = step;
+  const run = (timers.get(timedOut)?.timeoutMs ?? 0) / longestMs;
+  const known = timers.get(uuid);
+  return known ? { run, share: known.leftMs / longestMs, doubt: 0 } : { run };
 }
 
 /**

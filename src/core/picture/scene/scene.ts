@@ -200,6 +200,8 @@ export interface Scene {
   nodes: SceneNodes;
   /** Followers and candidates have room around them for the rings of their election timers. */
   hasTimers: boolean;
+  /** A step of slow motion is in view, which draws no links beside its arrows. */
+  isStep: boolean;
   /**
    * The timer rings. Set only for frames in which they belong on the canvas; otherwise the
    * page animates them as elements.
@@ -260,6 +262,7 @@ export function createScene(): Scene {
     greyed: false,
     nodes: createSceneNodes(),
     hasTimers: false,
+    isStep: false,
     labels: [],
     termsDiffer: false,
     orbits: [],

@@ -4,7 +4,7 @@ import type { Refusal } from "../../../../src/core/history/tell/election-replay/
 import { type Hearing, momentsIn } from "./judge-claims.ts";
 import type { TruePast, TrueVote } from "./true-past.ts";
 
-type Claimed = Omit<Refusal, "record" | "text" | "clause">;
+type Claimed = Omit<Refusal, "record" | "clause">;
 
 export function* refusalFaults(
   refusals: readonly Claimed[],

@@ -8,7 +8,8 @@ export function* roundFaults(
     inReachAgain = [],
     withoutMajority = [],
     spoiler,
-  }: Pick<ReplayStep, "inReachAgain" | "withoutMajority" | "spoiler">,
+    away,
+  }: Pick<ReplayStep, "inReachAgain" | "withoutMajority" | "spoiler" | "away">,
   { truth, delayMs }: Pick<Hearing, "truth" | "delayMs">,
 ): Generator<string> {
   for (const { node, at } of inReachAgain) {
@@ -17,6 +18,15 @@ export function* roundFaults(
       moment.running.some((other) => other !== node && reaches(moment, node, other)),
     );
     if (!wasAway || !isBack) yield `${node} is not in reach again at ${(at / 1_000).toFixed(1)}`;
+  }
+
+  if (away !== undefined) {
+    const { node, since, until } = away;
+    const moments =
+      since + delayMs < until - delayMs ? momentsIn(truth, since + delayMs, until - delayMs) : [];
+    if (!moments.every((moment) => isAway(moment, node))) {
+      yield `${node} was not away all that time`;
+    }
   }
 
   for (const { node, at } of withoutMajority) {

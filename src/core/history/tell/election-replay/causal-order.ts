@@ -156,6 +156,27 @@ function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): re
 }
 
 /**
+ * Moves a leader's deposal behind the request of the candidate whose term deposed it. Links by number
+ * count the order before this move.
+ */
+export function withDeposerFirst(drafts: readonly StepDraft[]): readonly StepDraft[] {
+  const first = drafts.findIndex(({ campaign }) => campaign !== undefined);
+  const { campaign } = drafts[first] ?? {};
+  const place = drafts.findIndex(({ kind, changes: [change] }, index) => {
+    const by = change?.before?.role === "leader" ? change.after?.deposedBy : undefined;
+    const isByIt = by && by.uuid === campaign?.node && by.term === campaign.term;
+    const isAfter = isByIt && !campaign.isPreVote && campaign.first.at < by.at + LATE_REPORT_MS;
+    return kind === "role" && index < first && isAfter;
+  });
+  const deposal = drafts[place];
+  if (deposal === undefined) return drafts;
+
+  const next = drafts.findIndex(({ kind }, index) => index > first && kind !== "silent");
+  const isAsked = drafts[next]?.kind === "requests" && drafts[next].campaign === campaign;
+  return drafts.toSpliced(place, 1).toSpliced(isAsked ? next : first, 0, deposal);
+}
+
+/**
  * Makes a step for each gap in the stream. The step takes the changes that were found right after
  * the gap, since they happened at an unknown time within it. These are added to `used`.
  */

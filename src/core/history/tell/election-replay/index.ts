@@ -12,7 +12,6 @@ export {
   type WriteView,
   formatExactOffset,
 } from "./replay.ts";
-export { drawnRefusals } from "./refusals.ts";
 export { replayElection } from "./replay-election.ts";
 export { withTimerStep } from "./timer-step.ts";
 export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";

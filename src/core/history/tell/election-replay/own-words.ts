@@ -8,9 +8,9 @@ import {
   readMessage,
   withLossReportsMerged,
 } from "./read-election.ts";
-import { briefNames, listNames, quote, sharedWords } from "./step-text.ts";
+import { listNames, quote, sharedWords } from "./step-text.ts";
 
-/** The most kinds of reply that a sentence quotes, and the most names that it lists for each. */
+/** The most kinds of reply that a sentence quotes. */
 const ROOM = 2;
 /** A candidacy that began more records ago is not quoted. */
 const RECORDS_LIMIT = 5_000;
@@ -20,7 +20,7 @@ const RECORDS_LIMIT = 5_000;
  * b." `messages` are those since `node` became a candidate. The result is empty unless all that it
  * sent are of one kind.
  */
-export function quoteExchange(
+function quoteExchange(
   node: string,
   messages: readonly MessageRecord[],
   nameOf: NameOfUuid,
@@ -35,8 +35,7 @@ export function quoteExchange(
       target === node && !isLost && record > (askedAt.get(source) ?? Infinity),
   );
 
-  const names = (uuids: readonly string[]): string =>
-    (new Set(uuids).size > ROOM ? briefNames : listNames)(uuids, nameOf);
+  const names = (uuids: readonly string[]): string => listNames(uuids, nameOf);
   const replies = [...groupBy(back, ({ details, label }) => label ?? details)].map(
     ([word, group]) => `${quote(word)} from ${names(group.map(({ source }) => source))}`,
   );

@@ -68,8 +68,8 @@ it("needs three votes of four, so a third that is reported late still comes befo
   const asked = [role("b", "candidate"), ask("b", "c"), ask("b", "d")];
   const steps = stepsOf(FOUR, [...asked, vote("c", "b"), role("b", "leader"), vote("d", "b")], "b");
   expect(steps.slice(-3).map(({ explanation }) => explanation)).toEqual([
-    "With its own vote, b has 2 of 4, and needs 1 more.",
-    "With its own vote, b has 3 of 4: a majority.",
+    "With its own, 2 of 4: no majority.",
+    "With its own, 3 of 4: a majority.",
     "c and d voted for it.",
   ]);
 });
@@ -88,10 +88,11 @@ it("blames a split for a failed round, unless an answer has crossed it", () => {
       ?.folded.map(({ explanation }) => explanation)
       .join(" ");
 
-  expect(told([])).toContain("had split into 2 sides");
-  expect(told([], 10_000)).toContain("Meanwhile b is cut off, and campaigns in vain.");
+  expect(told([])).toContain("The split left no candidate a majority.");
+  // The campaign of a member that stays cut off is no round of the election.
+  expect(told([], 10_000)).not.toContain("split");
   expect(told([vote("c", "b", false), vote("d", "b", false)])).toMatch(
-    /^(?!.*split).*did not get the 3 votes/,
+    /^(?!.*split).*did not get 3 votes/,
   );
 });
 

@@ -12,27 +12,29 @@
  * 3. Drafts: steps in causal order, not yet in words (`causal-order.ts`).
  * 4. Single steps: each draft in words (`step-text.ts`), with the roles and votes that are known
  *    after it (`election-state.ts`).
- * 5. Folded steps: one for each phase, such as a failed round (`phases.ts`, `folded-steps.ts`). A
- *    long run of failed rounds shares one (`joined-failures.ts`), and the campaigns of a member
- *    that is cut off get none (`asides.ts`).
+ * 5. Folded steps, which the player shows: one for each idea (`beats.ts`). They tell the news about
+ *    the members (`news.ts`), the first request and the winner's campaign (`phases.ts`,
+ *    `folded-steps.ts`), and all failed rounds at once (`joined-failures.ts`).
  *
  * For example, a leads three voters and goes down. The stream then shows b's vote request to c, b
  * as a candidate in term 2, b as leader, and only then c's vote. The steps are: "a goes down", "b
  * is a candidate", "b asks c", "c votes yes", "b leads". The candidacy has moved before its
  * request, and the vote before the win that needed it.
  */
-import { countOf } from "../../../base/index.ts";
+import { type Instant, countOf } from "../../../base/index.ts";
 import { type Cluster, countVoters } from "../../../stream/cluster/index.ts";
 import type { EventLog } from "../../../stream/event-log/index.ts";
 import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
-import { findAsides, withAsides } from "./asides.ts";
+import { findAsides } from "./asides.ts";
+import { type Beat, type Single, mergeBeats, withParts } from "./beats.ts";
 import { findCampaigns } from "./campaigns.ts";
-import { type StepDraft, orderSteps } from "./causal-order.ts";
+import { type StepDraft, orderSteps, withDeposerFirst } from "./causal-order.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import type { Election } from "../../explain/index.ts";
-import { type FoldedPhase, foldPhase } from "./folded-steps.ts";
-import { joinFailures } from "./joined-failures.ts";
+import { foldPhase } from "./folded-steps.ts";
+import { type Round, judgeRound, withRounds } from "./joined-failures.ts";
+import { describeAbsence, tellNews } from "./news.ts";
 import { findPhases } from "./phases.ts";
 import { ElectionState } from "./election-state.ts";
 import {
@@ -44,7 +46,13 @@ import {
 } from "./read-election.ts";
 import { refusalsOf } from "./refusals.ts";
 import { createSections } from "./sections.ts";
-import { type WordingContext, describeCause, describeChange, describeStep } from "./step-text.ts";
+import {
+  type StepWording,
+  type WordingContext,
+  describeCause,
+  describeChange,
+  describeStep,
+} from "./step-text.ts";
 
 /** A long election shows only this many steps from its beginning and its end. */
 const FIRST_STEPS = 50;
@@ -64,7 +72,8 @@ export function replayElection(
 ): ElectionReplay | undefined {
   const records = readElection(eventLog, cluster, span);
   const campaigns = findCampaigns(records, cluster.origin);
-  const drafts = orderSteps(records, campaigns, span, votersAtEnd(records));
+  const counted = orderSteps(records, campaigns, span, votersAtEnd(records));
+  const drafts = withDeposerFirst(counted);
   const all = drafts.filter(({ kind }) => kind !== "silent");
   if (all.length === 0) return undefined;
 
@@ -78,27 +87,30 @@ export function replayElection(
   const cause = createCause(
     drafts.filter((draft) => !isAside(draft)),
     first,
+    drafts !== counted,
     context,
   );
   const clusterBefore = clusterAt(first.at, context.state);
   const start = timeOf(first) - (first.at - (cause ?? first).at);
   const offsetOf: TimeOfRecord = (record) => timeOf(record) - start;
-  const { steps, phases } = createSteps(drafts, shown, isAside, offsetOf, context);
-  const folded = withAsides(joinFailures(phases, nameOf), steps, asides, context);
-  const undecided = span.to === undefined ? "The election so far" : "An election without a winner";
-  const winner = records.win?.node ?? span.winner;
+  const makeStep = (draft: StepDraft): ReplayStep => ({
+    ...createStep(draft, offsetOf, context),
+    ...(drafts !== counted && { linkOrder: counted.indexOf(draft) }),
+  });
+  const { steps, folded, rounds } = createSteps(drafts, shown, isAside, makeStep, context);
   const leftOut = all.length - shown.length;
 
   return {
     type: "election",
     span,
     clusterBefore,
-    title: winner === undefined ? undecided : `How ${nameOf(winner)} was elected`,
+    title: "An election",
     isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_REPORT_MS,
     steps,
     folded: [...(cause ? [cause] : []), ...folded],
-    sections: createSections(shown, steps, phases, isAside, context),
+    sections: createSections(shown, steps, rounds, isAside, context),
     isTimedAsReceived: !isStamped,
+    turnsOnLogs: context.state.ahead.size > 0,
     votes: countVotes(all),
     notes:
       leftOut > 0
@@ -108,34 +120,52 @@ export function replayElection(
 }
 
 /**
- * Puts the drafts into words, as single steps and as folded phases. Each is worded right after its
- * last draft is applied, so that it can't mention what came later.
+ * Puts the drafts into words, as single and as folded steps. Each is worded right after its last
+ * draft is applied, so that it can't mention what came later.
  */
 function createSteps(
   drafts: readonly StepDraft[],
   shown: readonly StepDraft[],
   isAside: (draft: StepDraft) => boolean,
-  offsetOf: TimeOfRecord,
+  makeStep: (draft: StepDraft) => ReplayStep,
   context: WordingContext,
 ) {
   const all = drafts.filter((draft) => draft.kind !== "silent" && !isAside(draft));
-  const ends = new Map(findPhases(all).map((phase) => [phase.drafts.at(-1), phase]));
+  const phases = findPhases(all);
+  const ends = new Map(phases.map((phase, n) => [phase.drafts.at(-1), n]));
   const steps: ReplayStep[] = [];
-  const phases: FoldedPhase[] = [];
+  const singles: Single[] = [];
+  const voting: Beat[] = [];
+  const rounds: Round[] = [];
   let folded = 0;
   for (const draft of drafts) {
     context.state.apply(draft);
-    if (draft === shown[steps.length]) steps.push(createStep(draft, offsetOf, context));
-    const phase = ends.get(draft);
+    if (draft === shown[steps.length]) {
+      const step = makeStep(draft);
+      if (!isAside(draft)) singles.push({ draft, step, index: steps.length });
+      steps.push(step);
+    }
+
+    const n = ends.get(draft) ?? -1;
+    const phase = phases[n];
     if (phase === undefined) continue;
-    const [first, ...later] = steps.filter((_, n) => n >= folded && !isAside(shown[n] ?? draft));
-    if (first === undefined) continue;
+    const own = singles.slice(folded);
+    folded = singles.length;
+
     const isOpen = context.span.to === undefined && draft === all.at(-1);
-    phases.push(foldPhase(phase, [first, ...later], isOpen, context));
-    folded = steps.length;
+    const round = phase.kind === "round" && judgeRound(phase, own, isOpen, context);
+    if (round) rounds.push(round);
+
+    // Of the attempts that came to nothing, only the first is told.
+    const isVain =
+      phase.kind === "round" || (phase.kind === "pre-vote" && phases[n + 1]?.kind !== "request");
+    const beat = isVain && voting.length > 0 ? undefined : foldPhase(phase, own, context);
+    if (beat) voting.push(beat);
   }
 
-  return { steps, phases };
+  const beats = mergeBeats(voting, tellNews(singles, context), singles);
+  const told = withRounds(beats, rounds, singles, context.nameOf);
+  return { steps, rounds, folded: told.length > 0 ? withParts(told, steps) : steps };
 }
 
 /**
@@ -145,30 +175,41 @@ function createSteps(
 function createCause(
   drafts: readonly StepDraft[],
   first: TimedRecord,
+  isDeposerFirst: boolean,
   context: WordingContext,
 ): ReplayStep | undefined {
   const { lost, from } = context.span;
   const [phase] = findPhases(drafts.filter(({ kind }) => kind !== "silent"));
   const opening = phase?.kind === "cause" ? phase.drafts : [];
+  const makeCause = (words: StepWording, at: Instant): ReplayStep => ({
+    ...words,
+    at,
+    kind: "role",
+    offset: 0,
+    cluster: clusterAt(at, context.state),
+    changes: [],
+    messages: [],
+    requests: [],
+    tallies: [],
+    parts: [],
+  });
+
+  if (isDeposerFirst) {
+    const absence = describeAbsence(phase?.drafts[0], context);
+    return absence && makeCause(absence, first.at);
+  }
+
   const words = describeCause(context);
   if (lost === undefined || words === undefined || opening[0]?.kind === "gap") return undefined;
 
-  const cause = { ...words, at: lost.at ?? from };
+  const at = lost.at ?? from;
   const own = opening.find(({ changes }) => changes[0]?.node === lost.uuid);
   const isTold =
-    (firstRecord(own)?.at ?? Infinity) - cause.at < LATE_REPORT_MS &&
+    (firstRecord(own)?.at ?? Infinity) - at < LATE_REPORT_MS &&
     own?.changes[0]?.after?.hearsay?.kind !== "silent";
-  if (isTold || cause.at > first.at + LATE_REPORT_MS) return undefined;
+  if (isTold || at > first.at + LATE_REPORT_MS) return undefined;
 
-  const empty = { changes: [], messages: [], requests: [], tallies: [], parts: [] };
-  return {
-    ...cause,
-    ...empty,
-    at: cause.at < first.at ? cause.at : first.at,
-    kind: "role",
-    offset: 0,
-    cluster: clusterAt(Math.min(cause.at, first.at), context.state),
-  };
+  return makeCause(words, at < first.at ? at : first.at);
 }
 
 /** The records begin some seconds early, which may be in the middle of the previous election. */

@@ -61,9 +61,7 @@ export interface Refusal {
   readonly reason: "later term" | "earlier term" | "voted" | "log";
   /** Whom the voter has voted for, if that is the reason. */
   readonly chosen?: string;
-  /** What to write at the voter: "voted for itself". */
-  readonly text: string;
-  /** The reason in full, as words that follow "It". */
+  /** The reason, as words that follow "It". */
   readonly clause: string;
 }
 
@@ -119,13 +117,17 @@ export interface ReplayStep {
    * For a folded step, the single steps that it sums up. Empty for a cause that was only inferred.
    */
   readonly parts?: readonly ReplayStep[];
-  /** The instant that a folded step draws. Of several failed rounds, that may be an early one. */
+  /** The instant that a folded step draws. Of several failed rounds, that is the last one's end. */
   readonly picturedAt?: Instant;
   /** Links by number skip this step, because the releases that made them did not have it. */
   readonly isUnnumbered?: boolean;
+  /** Links by number count the steps in this order, where it is not that in which they are told. */
+  readonly linkOrder?: number;
   readonly write?: WriteView;
   /** The member whose election timer runs out in this step. */
   readonly timedOut?: string;
+  /** Set if that timer is said to be the first: the timers that ran beside it, as far as known. */
+  readonly race?: TimerRace;
   /** When the page received the step's first record. */
   readonly at: Instant;
   /** Milliseconds since the first step. Clocks differ, so this can fall from step to step. */
@@ -137,11 +139,13 @@ export interface ReplayStep {
   readonly changes: readonly RoleChange[];
   /** For a folded step, the members that came back in reach, as after a thaw. */
   readonly inReachAgain?: readonly { readonly node: string; readonly at: Instant }[];
+  /** For a cause, the member that is said to have been down or silent for all this time. */
+  readonly away?: { readonly node: string; readonly since: Instant; readonly until: Instant };
   /** For several failed rounds, the member that kept standing with a log that was behind. */
   readonly spoiler?: Spoiler;
-  /** For failed rounds and asides, the candidacies that are said to have had no majority in reach. */
+  /** For failed rounds, the candidacies that are said to have had no majority in reach. */
   readonly withoutMajority?: readonly { readonly node: string; readonly at: Instant }[];
-  /** For a single step, why its voters refuse. `drawnRefusals` reads those of any step. */
+  /** For a single step, why its voters refuse. */
   readonly refusals?: readonly Refusal[];
   /** What is sent in this step. */
   readonly messages: readonly StepMessage[];
@@ -158,6 +162,13 @@ export interface ReplayStep {
    * none.
    */
   readonly explanation: string;
+}
+
+export interface TimerRace {
+  /** The timeout that a full ring stands for. */
+  readonly longestMs: number;
+  /** The members whose timeouts the stream reveals, with the time that each had left. */
+  readonly timers: ReadonlyMap<string, { readonly timeoutMs: number; readonly leftMs: number }>;
 }
 
 export interface Spoiler {
@@ -187,6 +198,8 @@ export interface ElectionReplay extends ReplaySteps {
   /** The election summed up in about five steps, which the player can show instead of `steps`. */
   readonly folded: readonly ReplayStep[];
   readonly sections: readonly ReplaySection[];
+  /** Whether a candidate was refused by a voter with a more recent log. */
+  readonly turnsOnLogs: boolean;
   /** The votes in numbers: "3 vote requests, 1 granted, 2 refused". */
   readonly votes: string;
 }
@@ -205,7 +218,7 @@ export interface RequestReplay extends ReplaySteps {
 }
 
 interface ReplaySteps {
-  /** The heading, such as "How host-2 was elected". */
+  /** The heading, which names the occasion and not its outcome: "An election", "Write Q". */
   readonly title: string;
   /** What the steps leave out, and what is peculiar to this system. */
   readonly notes: readonly string[];

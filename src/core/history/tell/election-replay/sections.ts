@@ -3,8 +3,9 @@
  * ended. For example: "Term 1: a led", "Term 2: nobody won", "Term 3: won in 12 ms".
  */
 import { duration, formatDuration } from "../../../base/index.ts";
+import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { StepDraft } from "./causal-order.ts";
-import type { FoldedPhase } from "./folded-steps.ts";
+import { type Round, describeRun } from "./joined-failures.ts";
 import type { ReplaySection, ReplayStep } from "./replay.ts";
 import type { WordingContext } from "./step-text.ts";
 
@@ -14,7 +15,7 @@ type Ending = Pick<ReplaySection, "outcome" | "reason">;
 export function createSections(
   drafts: readonly StepDraft[],
   steps: readonly ReplayStep[],
-  phases: readonly FoldedPhase[],
+  rounds: readonly Round[],
   isAside: (draft: StepDraft) => boolean,
   { state, span, nameOf }: WordingContext,
 ): readonly ReplaySection[] {
@@ -34,7 +35,8 @@ export function createSections(
     }
     if (term === wonTerm) return describeWin(steps[first], steps.at(-1));
     const isOpen = span.to === undefined && !state.byTerm.has(term + 1);
-    return isOpen ? { outcome: "no winner yet", reason: "" } : describeFailure(term, phases);
+    const round = rounds.find((each) => each.term === term && !each.isOpen);
+    return isOpen ? { outcome: "no winner yet", reason: "" } : describeFailure(round, nameOf);
   };
 
   const sections: ReplaySection[] = [];
@@ -61,13 +63,9 @@ function describeWin(first: ReplayStep | undefined, last: ReplayStep | undefined
   };
 }
 
-function describeFailure(term: number, phases: readonly FoldedPhase[]): Ending {
-  const { step, failure } = phases.find((each) => each.failure?.term === term) ?? {};
-  const { reason = "", isLost = false, namesTerm = false } = failure ?? {};
-  const needsHeadline = reason !== "" && !namesTerm;
-
+function describeFailure(round: Round | undefined, nameOf: NameOfUuid): Ending {
   return {
-    outcome: isLost ? "nobody won" : "no winner seen",
-    reason: needsHeadline ? `${step?.headline} ${reason}` : reason,
+    outcome: round?.isLost ? "nobody won" : "no winner seen",
+    reason: round?.reason ? `${describeRun([round], nameOf).headline} ${round.reason}` : "",
   };
 }

@@ -20,7 +20,7 @@ import {
 import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 import type { ReplayStep, RoleChange, StepMessage } from "./replay.ts";
-import { type Election, isInMinority } from "../../explain/index.ts";
+import type { Election } from "../../explain/index.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";
 import { PFSD_FOLLOWERS, PFSD_LEADERS, refusalsOf } from "./refusals.ts";
@@ -59,10 +59,10 @@ export function describeCause({
   const { uuid, how, isProbable, isLate } = lost;
   const name = nameOf(uuid);
   const term = state.records.nodes.get(uuid)?.raft?.term;
-  const explanation = `It was the leader${termText(" of", term)}.${isLate ? " This may have been noticed late." : ""}`;
+  const explanation = `It was the leader${termText(" of", term)}.${isLate ? " Perhaps noticed late." : ""}`;
   if (how === "was cut off") {
     const label = `${name} is ${isProbable ? "probably " : ""}cut off`;
-    return { label, headline: `${label} from the majority.`, explanation };
+    return { label, headline: `${label}${isProbable ? "" : " from the majority"}.`, explanation };
   }
 
   if (how === "fell silent") {
@@ -91,9 +91,7 @@ function describeGap({ changes }: StepDraft, { state, nameOf }: WordingContext):
     label: "A gap in the stream",
     headline: "The stream was interrupted for a while.",
     explanation:
-      found.length > 0
-        ? `Afterwards ${found.join(", and ")}.`
-        : "Some of what happened meanwhile may be missing.",
+      found.length > 0 ? `Afterwards ${found.join(", and ")}.` : "Some steps may be missing.",
   };
 }
 
@@ -111,7 +109,7 @@ function describeRole(change: ChangeRecord, context: WordingContext): StepWordin
   const isLoss = before?.role === "leader" && !before.isInactive && !isIsolated(before);
   const isLeading = after !== undefined && statusOf(after) === "leader";
   const isLate = context.state.begun.length > 0 && (after?.isInactive || after?.role === "unknown");
-  const late = isLate ? " This may have been noticed late." : "";
+  const late = isLate ? " Perhaps noticed late." : "";
   const led = `It ${isLeading ? "is" : "was"} the leader${termText(" of", before?.raft?.term)}.`;
 
   return { label, headline: `${label}.`, explanation: isLoss ? `${led}${late}` : "" };
@@ -157,8 +155,10 @@ export function termText(before: string, term: number | undefined): string {
   return term === undefined ? "" : `${before} term ${term}`;
 }
 
+/** One or two names, or else "3 nodes". The picture shows who they are. */
 export function listNames(uuids: readonly string[], nameOf: NameOfUuid): string {
-  return namesText([...new Set(uuids)].map(nameOf).toSorted(compareNames));
+  const names = [...new Set(uuids)].map(nameOf).toSorted(compareNames);
+  return names.length > 2 ? `${names.length} nodes` : namesText(names);
 }
 
 /** The name of a single node, or "3 nodes". A step's label has no room for several names. */
@@ -173,7 +173,7 @@ function describeCandidacy(campaign: Campaign, context: WordingContext): StepWor
   const name = nameOf(node);
   if (isPreVote) {
     const label = `${name} is a pre-candidate`;
-    const explanation = "Before it starts an election, it asks whether it could win.";
+    const explanation = "It first asks whether it could win.";
     return { label, headline: `${label}.`, explanation };
   }
 
@@ -185,7 +185,7 @@ function describeCandidacy(campaign: Campaign, context: WordingContext): StepWor
   return {
     label,
     headline: `${label} in term ${term}${isFirst ? "" : ", too"}.`,
-    explanation: (isFirst && explainTallies(term - 1, context)) || describeOwnVote(campaign),
+    explanation: describeOwnVote(campaign),
   };
 }
 
@@ -197,105 +197,6 @@ export function describeOwnVote({ term, skipsOwnVote }: Campaign): string {
 function hasStood(campaign: Campaign, { begun }: ElectionState): boolean {
   const { node, isPreVote } = campaign;
   return begun.some((one) => one !== campaign && one.node === node && one.isPreVote === isPreVote);
-}
-
-/**
- * Why the candidates of a term did not win; empty if the steps so far don't show it. `lacksMajority`
- * means that they could not have won, whatever the voters had answered.
- */
-export function explainFailure(
-  term: number,
-  context: WordingContext,
-): { readonly reason: string; readonly namesTerm: boolean; readonly lacksMajority: boolean } {
-  const shortage = explainShortage(term, context);
-  const obstacle = shortage ?? explainObstacle(term, context);
-  return {
-    reason: obstacle ?? explainTallies(term, context),
-    namesTerm: obstacle === undefined,
-    lacksMajority: shortage !== undefined,
-  };
-}
-
-/** Why no candidate of the term could reach a majority; undefined if one may have. */
-function explainShortage(term: number, { state, span }: WordingContext): string | undefined {
-  const campaigns = state.byTerm.get(term) ?? [];
-  const { counts } = state.cluster;
-  const down = state.down.get(term) ?? 0;
-  const needed = majorityOf(counts);
-  if (counts.listed > 0 && counts.voters - down < needed) {
-    return `${down} of ${counts.voters} voters ${plural(down, "was", "were")} down, and a majority takes ${needed}.`;
-  }
-
-  if (campaigns.length === 0) return undefined;
-  const inReachOf = (campaign: Campaign): string[] => [...(state.inReach.get(campaign) ?? [])];
-
-  const lacksMajority = (split: Election["splits"][number], campaign: Campaign): boolean => {
-    const { node, first, answers } = campaign;
-    if (first.at < split.begin || first.at >= (split.end ?? Infinity)) return false;
-    const { sides } = split.problem;
-    const beyond = new Set(sides.filter((side) => !side.includes(node)).flat());
-    // A split is seen to end a moment after it has healed. An answer that crosses it knows better.
-    if (answers.some(({ reply }) => !reply.isLost && beyond.has(reply.source))) return false;
-
-    // The larger side has no majority either, once too many of its members are away.
-    const left = inReachOf(campaign).filter((voter) => !beyond.has(voter));
-    const isOnSide = sides.flat().includes(node);
-    return isInMinority(split, node) || (counts.listed > 0 && isOnSide && left.length < needed);
-  };
-
-  const split = span.splits.find((each) => campaigns.every((one) => lacksMajority(each, one)));
-  if (split?.problem.confidence === "proven") {
-    return `The cluster had split into ${split.problem.sides.length} sides, and no candidate could reach a majority.`;
-  }
-
-  const { size } = new Set(campaigns.flatMap(inReachOf));
-  if (counts.listed === 0 || size >= needed) return undefined;
-
-  return `Only ${size} of ${counts.voters} voters ${plural(size, "was", "were")} in reach, and a majority takes ${needed}.`;
-}
-
-/** What else stood in the candidates' way; undefined if only the votes can say. */
-function explainObstacle(term: number, { state, nameOf }: WordingContext): string | undefined {
-  const campaigns = state.byTerm.get(term) ?? [];
-  const { counts, origin } = state.cluster;
-  const needed = majorityOf(counts);
-  const isHopeless = ({ answers }: Campaign): boolean =>
-    new Set(answers.flatMap(({ reply }) => (reply.isLost ? [] : reply.source))).size + 1 < needed;
-
-  const showsAnswers =
-    state.hasVotes &&
-    originTraits(origin).isDirect &&
-    campaigns.some(({ rounds }) => rounds.length > 0);
-  if (counts.listed > 0 && showsAnswers && campaigns.every(isHopeless)) {
-    return `No candidate was seen to reach a majority, which takes ${needed} of the ${counts.voters} voters.`;
-  }
-
-  const [only] = campaigns.length === 1 ? campaigns : [];
-  const ahead = only && state.ahead.get(only);
-  if (only && ahead) {
-    return `${nameOf(only.node)}’s log was behind that of ${listNames(ahead, nameOf)}.`;
-  }
-
-  if (habitsOf(origin).votesOnlyAsCandidate && state.unjoined.has(term)) return PFSD_FOLLOWERS;
-  if (campaigns.some(({ skipsOwnVote }) => skipsOwnVote)) return undefined;
-  if (campaigns.length < 2 || (state.hasVotes && state.isLost(term))) return undefined;
-
-  return `${listNames(
-    campaigns.map(({ node }) => node),
-    nameOf,
-  )} each voted for itself.`;
-}
-
-function explainTallies(term: number, { state, nameOf }: WordingContext): string {
-  const campaigns = state.byTerm.get(term) ?? [];
-  const tallies = campaigns.flatMap((campaign) => state.tally(campaign) ?? []);
-  const [best] = tallies.toSorted((a, b) => b.granted - a.granted);
-  const needed = majorityOf(state.cluster.counts);
-  if (best?.fraction === undefined || best.granted >= needed) return "";
-  if (!state.isLost(term)) return `In term ${term}, nobody was seen to get ${needed} votes.`;
-  return tallies.length > 1
-    ? `The votes of term ${term} were split: nobody got the ${needed} needed.`
-    : `In term ${term}, ${nameOf(best.candidate)} did not get the ${needed} votes needed.`;
 }
 
 function describeRequests(
@@ -311,25 +212,20 @@ function describeRequests(
     : `for ${plural(targets.length, "its vote", "their votes")}`;
   const inTerm = candidacy === undefined ? termText(" in", term) : "";
   const { counts } = state.cluster;
-  const needs =
-    counts.listed > 0 ? `A majority takes ${majorityOf(counts)} of ${counts.voters}.` : "";
-  const asked = (targets.length > 3 ? briefNames : listNames)(targets, nameOf);
+  const needs = counts.listed > 0 ? `It needs ${majorityOf(counts)} of ${counts.voters}.` : "";
+  // Without a candidacy before it, the headline has all that fits.
+  const isShort = candidacy !== undefined && !isPreVote;
 
   return {
     label: `${nameOf(node)} asks ${briefNames(targets, nameOf)}${again}`,
-    headline: `${nameOf(node)} asks ${asked}${again} ${what}${inTerm}.`,
-    explanation: explainLosses(`${nameOf(node)}’s request`, messages, nameOf) || needs,
+    headline: `${nameOf(node)} asks ${listNames(targets, nameOf)}${again} ${what}${inTerm}.`,
+    explanation: isShort ? explainLosses(messages, nameOf) || needs : "",
   };
 }
 
-/**
- * Says whom the lost messages don't reach. `what` names the message and is never “It”, because a
- * folded step may speak of other nodes just before.
- */
-function explainLosses(what: string, messages: StepDraft["messages"], nameOf: NameOfUuid): string {
+function explainLosses(messages: StepDraft["messages"], nameOf: NameOfUuid): string {
   const lost = messages.filter(({ isLost }) => isLost).map(({ target }) => target);
-  if (lost.length === 0) return "";
-  return `${what} does not reach ${listNames(lost, nameOf)}.`;
+  return lost.length === 0 ? "" : `It misses ${listNames(lost, nameOf)}.`;
 }
 
 function describeAnswer(
@@ -339,7 +235,7 @@ function describeAnswer(
 ): StepWording {
   const { state, nameOf } = context;
   const voters = [...new Set(draft.messages.map(({ source }) => source))];
-  const { vote, isLost, latencyMs, term } = draft.messages[0] ?? {};
+  const { vote, isLost, term } = draft.messages[0] ?? {};
   const verb = (word: string): string => plural(voters.length, `${word}s`, word);
   const votes = campaign.isPreVote ? "would vote" : verb("vote");
   const does = vote === "granted" ? votes : verb(vote === undefined ? "answer" : "refuse");
@@ -347,8 +243,8 @@ function describeAnswer(
 
   const explain = (): string => {
     if (isLost === true) return `But the ${plural(voters.length, "reply is", "replies are")} lost.`;
-    if (vote === undefined) return "The source does not say whether that is a yes or a no.";
-    if (vote === "granted") return explainTally(campaign, latencyMs !== undefined, context);
+    if (vote === undefined) return "The source doesn't say yes or no.";
+    if (vote === "granted") return explainTally(campaign, context);
 
     const clauses = new Map(refusalsOf(draft, context).map((each) => [each.record, each.clause]));
     const [reason = "", ...others] = new Set(
@@ -377,24 +273,16 @@ function describeAnswer(
   };
 }
 
-function explainTally(
-  campaign: Campaign,
-  isInFlight: boolean,
-  { state, nameOf }: WordingContext,
-): string {
-  const name = nameOf(campaign.node);
-  if (!state.isRunning(campaign)) return `By now, that attempt of ${name} is over.`;
+function explainTally(campaign: Campaign, { state }: WordingContext): string {
+  if (!state.isRunning(campaign)) return "That attempt is over by now.";
 
   const tally = state.tally(campaign);
   if (tally?.fraction === undefined) return "";
 
   const { granted, ballots } = tally;
-  const missing = majorityOf(state.cluster.counts) - granted;
-  const own = ballots[0]?.voter === campaign.node ? "With its own vote, " : "";
-  const verb = campaign.isPreVote ? "would have" : isInFlight ? "will have" : "has";
-  const has = `${verb} ${granted} of ${ballots.length}`;
-
-  return `${own}${name} ${has}${missing > 0 ? `, and needs ${missing} more` : ": a majority"}.`;
+  const isMajority = granted >= majorityOf(state.cluster.counts);
+  const own = ballots[0]?.voter === campaign.node ? "With its own," : "That is";
+  return `${own} ${granted} of ${ballots.length}: ${isMajority ? "a" : "no"} majority.`;
 }
 
 /** The details of messages of one kind as they were sent, or only the kind if they differ. */
@@ -412,7 +300,7 @@ function describeMessage({ messages }: StepDraft, { state, nameOf }: WordingCont
     nameOf,
   );
 
-  const explanation = explainLosses("The message", messages, nameOf);
+  const explanation = explainLosses(messages, nameOf);
   if (kind === "transfer") {
     const headline = `${name} asks ${targets} to take over.`;
     return { label: `${name} hands over`, headline, explanation };
@@ -455,7 +343,7 @@ function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContex
     return {
       label,
       headline,
-      explanation: "Its election was not seen, and may have been earlier.",
+      explanation: "Its election was not seen.",
     };
   }
 
@@ -476,9 +364,8 @@ function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContex
 
   const sentences = [
     voters.length > 0 && `${listNames(voters, nameOf)} voted for it.`,
-    voters.length > 0 && isShort && "No other vote for it was reported.",
-    late.length > 0 &&
-      `The ${plural(late.length, "vote", "votes")} of ${listNames(late, nameOf)} came later.`,
+    voters.length > 0 && isShort && "No other was reported.",
+    late.length > 0 && !isShort && `${briefNames(late, nameOf)} voted later.`,
     voters.length === 0 &&
       (state.records.hasEvents || originTraits(state.cluster.origin).isLogs
         ? "Who voted for it is not known."

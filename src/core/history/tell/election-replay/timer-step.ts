@@ -1,17 +1,23 @@
 /**
  * Gives the election timer that runs out a step of its own, just before the first candidacy that it
- * causes. Where members have rings, so does the timer of a candidate that wins when it stands again.
+ * causes. The other timers race beside it: a member that stands later reveals its timeout. Where
+ * members have rings, a winner's second timeout is a part of its request.
  *
  * A candidacy alone doesn't prove a timeout, since a leader may have handed over. So the follower
  * must have gone without a heartbeat for as long as its range says or, without a range, until one
  * was overdue.
  */
-import { type Instant, duration, formatDuration, instant } from "../../../base/index.ts";
-import { type Cluster, type ClusterNode, statusOf } from "../../../stream/cluster/index.ts";
-import type { ElectionTimers } from "../../../stream/observer/index.ts";
-import { electionKindOf } from "../../../stream/protocol/index.ts";
+import { type Instant, clamp, duration, formatDuration, instant } from "../../../base/index.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  isLearner,
+  statusOf,
+} from "../../../stream/cluster/index.ts";
+import type { ElectionTimers, KnownTimer } from "../../../stream/observer/index.ts";
+import { electionKindOf, habitsOf } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
-import type { ElectionReplay, ReplayStep } from "./replay.ts";
+import type { ElectionReplay, ReplayStep, TimerRace } from "./replay.ts";
 
 /** Two reports may be delayed so differently, as a share of the longest timeout. */
 const JITTER = 0.05;
@@ -24,10 +30,20 @@ export function withTimerStep(
   const { steps, span } = replay;
   if (span.lost?.transferredTo !== undefined || steps.some(isHandover)) return replay;
 
-  const describeFirst: TimeoutWording = (node, { cluster, at }) => {
-    const explanation = explainTimeout(node, cluster, at, timers, nameOf);
-    const headline = `${nameOf(node.uuid)}’s election timer runs out.`;
-    return explanation === undefined ? undefined : { headline, explanation };
+  const describeFirst: TimeoutWording = (node, moment) => {
+    const name = nameOf(node.uuid);
+    const silence = describeSilence(node, moment, timers, nameOf);
+    if (silence !== undefined) return { headline: `${name} times out.`, explanation: silence };
+
+    const timer = timerEndingIn(node, moment, timers);
+    if (timer === undefined) return undefined;
+    const race = findRace(moment, replay, timers);
+    const range = timer.bound && `: ${timer.bound.minMs / 1_000} to ${timer.timeoutMs / 1_000} s`;
+    return {
+      headline: `${name}’s timer runs out${race ? " first" : ""}.`,
+      explanation: `Timeouts are random${range ?? ""}.`,
+      ...(race && { race }),
+    };
   };
 
   const wonTerm = steps.at(-1)?.cluster.nodes.get(span.winner ?? "")?.raft?.term;
@@ -36,38 +52,57 @@ export function withTimerStep(
     const isNextTerm = term === wonTerm && term === (raft?.term ?? NaN) + 1;
     if (uuid !== span.winner || role !== "candidate" || !isNextTerm) return undefined;
 
-    const headline = `${nameOf(uuid)}’s election timer runs out again.`;
+    const headline = `${nameOf(uuid)} times out again.`;
     return { headline, explanation: "In a new term, everyone has a new vote." };
   };
 
-  const withFirst = insertStep(replay, describeFirst, nameOf);
-  return timers.hasRanges ? insertStep(withFirst, describeRetry, nameOf) : withFirst;
+  const withFirst = insertStep(replay, describeFirst, nameOf, (step, request) => [step, request]);
+  if (!timers.hasRanges) return withFirst;
+
+  return insertStep(withFirst, describeRetry, nameOf, (step, request) => {
+    const does = request.messages.length > 0 ? "asks for votes" : "stands";
+    const headline = `${step.label} again, and ${does} in term ${wonTerm}.`;
+    return [{ ...request, headline, explanation: "", parts: [step, ...(request.parts ?? [])] }];
+  });
 }
 
-/** Words the timeout of a member that stands in the step `next`, if it is the one to tell. */
+/** The instant just before a member stands in the step `next`, with the members as they are then. */
+interface Moment {
+  readonly cluster: Cluster;
+  readonly at: Instant;
+  readonly next: ReplayStep;
+}
+
+/** Words a member's timeout, if it is the one to tell. */
 type TimeoutWording = (
   node: ClusterNode,
-  moment: { readonly cluster: Cluster; readonly at: Instant; readonly next: ReplayStep },
-) => Pick<ReplayStep, "headline" | "explanation"> | undefined;
+  moment: Moment,
+) => Pick<ReplayStep, "headline" | "explanation" | "race"> | undefined;
 
-/** Inserts a step before the first folded step whose candidate's timeout has words. */
+/**
+ * Inserts a single step before the first request whose candidate's timeout has words. `fold` gives
+ * the folded steps that replace that request.
+ */
 function insertStep(
   replay: ElectionReplay,
   describe: TimeoutWording,
   nameOf: NameOfUuid,
+  fold: (step: ReplayStep, request: ReplayStep) => readonly ReplayStep[],
 ): ElectionReplay {
   const { steps, folded, sections, clusterBefore } = replay;
-  for (const [place, phase] of folded.entries()) {
-    const [first = phase] = phase.parts ?? [];
+  for (const [place, request] of folded.entries()) {
+    const [first] = request.parts ?? [];
+    if (first === undefined || candidateIn(first) !== candidateIn(request)) continue;
+
     const index = steps.indexOf(first);
-    const before = folded[place - 1] ?? { cluster: clusterBefore, tallies: [] };
-    const step = index >= 0 && createTimerStep(before, first, describe, nameOf);
-    if (!step) continue;
+    const before = steps[index - 1] ?? folded[place - 1] ?? { cluster: clusterBefore, tallies: [] };
+    const step = createTimerStep(before, first, describe, nameOf);
+    if (step === undefined) continue;
 
     return {
       ...replay,
       steps: steps.toSpliced(index, 0, step),
-      folded: folded.toSpliced(place, 0, step),
+      folded: folded.toSpliced(place, 1, ...fold(step, request)),
       sections: sections.map((each) => ({
         ...each,
         first: each.first + Number(each.first >= Math.max(1, index)),
@@ -116,34 +151,89 @@ function candidateIn({ kind, changes: [change], messages }: ReplayStep): string 
   return kind === "role" && change?.status.endsWith("candidate") ? change.node : undefined;
 }
 
-/** Says for how long the follower has waited; undefined if that doesn't prove a timeout. */
-function explainTimeout(
+/** For a follower whose timer is not known: says for how long it has waited, if that is too long. */
+function describeSilence(
   node: ClusterNode,
-  cluster: Cluster,
-  at: Instant,
+  { cluster, at }: Moment,
   timers: ElectionTimers,
   nameOf: NameOfUuid,
 ): string | undefined {
-  const since = (start: number): string =>
-    formatDuration(duration(Math.round((at - start) / 100) * 100));
-  const { bound, timeoutMs = 0 } = timers.timerAt(node, cluster, at) ?? {};
-  if (bound === undefined) {
-    const last = timers.heartbeatAt(node, cluster, at);
-    if (last === undefined || at < last.overdueAt) return undefined;
+  const last = timers.timerAt(node, cluster, at)
+    ? undefined
+    : timers.heartbeatAt(node, cluster, at);
+  if (last === undefined || at < last.overdueAt) return undefined;
 
-    const unseen = `has been seen for ${since(last.reportedAt)}`;
-    const caller = cluster.nodes.get(last.caller);
-    return caller && statusOf(caller) === "leader"
-      ? `No heartbeat to it from ${nameOf(caller.uuid)}, the leader, ${unseen}.`
-      : `No heartbeat to it ${unseen}.`;
+  const waited = formatDuration(duration(Math.round((at - last.reportedAt) / 100) * 100));
+  const caller = cluster.nodes.get(last.caller);
+  const from = caller && statusOf(caller) === "leader" ? ` from ${nameOf(caller.uuid)}` : "";
+  return `No heartbeat${from} to it was seen for ${waited}.`;
+}
+
+/** The member's timer, if it may end at this moment. */
+function timerEndingIn(
+  node: ClusterNode,
+  { cluster, at }: Moment,
+  timers: ElectionTimers,
+): KnownTimer | undefined {
+  const timer = timers.timerAt(node, cluster, at);
+  if (timer === undefined) return undefined;
+
+  const { bound, endsAt, timeoutMs } = timer;
+  const slackMs = timeoutMs * JITTER;
+  const earliest = bound ? bound.restart.at + bound.minMs : endsAt;
+  return at >= earliest - slackMs && at <= endsAt + slackMs ? timer : undefined;
+}
+
+/**
+ * Finds the timeouts of the members that wait at this moment. Returns undefined if another timer may
+ * have run out before: one is not known, or somebody has stood already.
+ */
+function findRace(
+  { cluster, at, next }: Moment,
+  { steps, clusterBefore }: ElectionReplay,
+  timers: ElectionTimers,
+): TimerRace | undefined {
+  if (steps.find(candidateIn) !== next) return undefined;
+
+  const known = new Map<string, { timeoutMs: number; leftMs: number }>();
+  let longestMs = 0;
+  for (const node of cluster.nodes.values()) {
+    if (!isWaiting(node)) continue;
+    const timer = timers.timerAt(node, cluster, at);
+    if (timer === undefined) return undefined;
+    longestMs = Math.max(longestMs, timer.timeoutMs);
+
+    const { uuid } = node;
+    const { bound, timeoutMs, endsAt } = timer;
+    if (bound === undefined) {
+      known.set(uuid, {
+        timeoutMs,
+        leftMs: uuid === candidateIn(next) ? 0 : Math.max(0, endsAt - at),
+      });
+      continue;
+    }
+
+    // An exporter that goes down may have made a last call that nobody reports.
+    const { caller } = bound.restart;
+    const wasWitness =
+      clusterBefore.nodes.get(caller)?.isExporter && cluster.nodes.get(caller)?.isInactive;
+    if (wasWitness && !habitsOf(cluster.origin).reportsArrivals) continue;
+
+    // The same timer must still run when the member stands.
+    const stands = steps.find((step) => candidateIn(step) === uuid);
+    const then =
+      stands && timerEndingIn(node, { cluster, at: instant(stands.at - 1), next }, timers);
+    if (stands === undefined || then?.endsAt !== endsAt) continue;
+    const leftMs = Math.max(0, stands.offset - next.offset);
+    const waitedMs = at - bound.restart.at + leftMs;
+    known.set(uuid, { timeoutMs: clamp(waitedMs, bound.minMs, timeoutMs), leftMs });
   }
 
-  const { minMs, restart } = bound;
-  const waitedMs = at - restart.at;
-  const slackMs = timeoutMs * JITTER;
-  if (waitedMs < minMs - slackMs || waitedMs > timeoutMs + slackMs) return undefined;
+  return { longestMs, timers: known };
+}
 
-  const cause = restart.isVote ? "It voted" : "Its last heartbeat came";
-  const range = `${minMs / 1_000} and ${timeoutMs / 1_000} s`;
-  return `${cause} ${since(restart.at)} ago. Its timeout is random, between ${range}.`;
+function isWaiting(node: ClusterNode): boolean {
+  return (
+    !isLearner(node) && (statusOf(node) === "follower" || statusOf(node).endsWith("candidate"))
+  );
 }

@@ -217,20 +217,15 @@ function outcomeOf(
   facts: WriteFacts,
   copies: number,
 ): Pick<WriteReplay, "outcome" | "title" | "isComplete"> {
-  const { index, term, committed, lost, applied, voters } = facts;
+  const { index, committed, lost, applied, voters } = facts;
+  const letter = letterOf(facts, facts);
+  const title = letter ? `Write ${letter}` : `Entry ${index}`;
   if (committed) {
     const isComplete = voters.length > 0 && applied.length >= Math.max(voters.length, copies);
-    return { outcome: "committed", title: `How entry ${index} was committed`, isComplete };
+    return { outcome: "committed", title, isComplete };
   }
 
-  const letter = letterOf(facts, facts);
-  return lost
-    ? {
-        outcome: "lost",
-        title: `How ${letter ? `write ${letter}` : `entry ${index}`} was lost`,
-        isComplete: copies === 0,
-      }
-    : { outcome: "open", title: `Entry ${index} of term ${term} so far`, isComplete: false };
+  return { outcome: lost ? "lost" : "open", title, isComplete: lost !== undefined && copies === 0 };
 }
 
 function isCommittedInOwnTerm(
