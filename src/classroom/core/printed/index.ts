@@ -1,5 +1,5 @@
 export { LEADER_KINDS, isKnownKind } from "./message-kind.ts";
-export { isInferred } from "./printed-cluster.ts";
+export { isInferred } from "./inferred-role.ts";
 export { PrintedLineReader } from "./printed-line-reader.ts";
 export { type TestMark, testMarkOf } from "./test-marks.ts";
 export { PRINTED_FORMAT } from "./printed-format.ts";

@@ -10,6 +10,7 @@ import {
   isReply,
   requestKindOf,
 } from "../../../core/stream/protocol/index.ts";
+import { INFERRED } from "./inferred-role.ts";
 import { LEADER_KINDS } from "./message-kind.ts";
 import { type PrintedLine, frameOf, nodeChange } from "./printed-line.ts";
 import { type TestMark, markEvent } from "./test-marks.ts";
@@ -27,13 +28,7 @@ interface PrintedNode {
   term: number;
 }
 
-/** The flag that marks a role as inferred from messages, and not reported by the node. */
-const INFERRED = "|inferred";
 const REQUESTS_LIMIT = 10_000;
-
-export function isInferred({ state }: NodeReport): boolean {
-  return state?.endsWith(INFERRED) === true;
-}
 
 export class PrintedCluster {
   readonly #nodes = new Map<string, PrintedNode>();
