@@ -55,6 +55,7 @@ test("every answer is what really happened, and the judge refuses any other", ()
       "check: no",
       "old term: no",
       "new vote: yes",
+      "higher term: no",
     ]),
   );
 }, 1_200_000);
