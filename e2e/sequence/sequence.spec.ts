@@ -44,15 +44,15 @@ test("in slow motion each step has a row, and a click goes to it", async ({ page
   await plain.visit("?view=diagram&election=pfsd&step=3");
   const { canvas, fold } = sequenceOf(page);
   await expect(fold).toBeChecked();
-  await expect(page.getByText("step 4 of 10")).toBeVisible();
+  await expect(page.getByText("step 4 of 8")).toBeVisible();
 
   await expect(async () => {
     await canvas.click({ position: { x: 40, y: 60 } });
-    expect(await page.getByText("step 1 of 10").isVisible()).toBe(true);
+    expect(await page.getByText("step 1 of 8").isVisible()).toBe(true);
   }).toPass();
 
   await canvas.press("ArrowRight");
-  await expect(page.getByText("step 2 of 10")).toBeVisible();
+  await expect(page.getByText("step 2 of 8")).toBeVisible();
   await canvas.press("Escape");
   await expect(page).not.toHaveURL(/step=/);
 });
