@@ -238,7 +238,8 @@ function isReplayOf(stop: Stop, { replay }: SlowMotion): boolean {
   if (stop.type === "election") {
     return replay.type === "election" && isSameWin(replay.span, stop.election);
   }
-  if (!("entry" in stop)) return replay.type === "request" && replay.at === stop.at;
+  if (stop.type === "request") return replay.type === "request" && replay.at === stop.at;
+  if (stop.type === "return") return replay.type === "return" && replay.found.at === stop.at;
   const { index, term } = stop.entry;
   return replay.type === "write" && replay.entry.index === index && replay.entry.term === term;
 }

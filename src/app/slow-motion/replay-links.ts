@@ -75,9 +75,8 @@ function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (replay.type === "write") {
     return { ...NO_REPLAY, write: `${replay.entry.index}-${replay.entry.term}`, step };
   }
-  if (replay.type === "request") {
-    return { ...NO_REPLAY, [replay.found ? "return" : "request"]: `${clock(replay.at)}`, step };
-  }
+  if (replay.type === "request") return { ...NO_REPLAY, request: `${clock(replay.at)}`, step };
+  if (replay.type === "return") return { ...NO_REPLAY, return: `${clock(replay.found.at)}`, step };
   const { from, to = from } = replay.span;
   return { ...NO_REPLAY, election: `${clock(to)}`, step };
 }

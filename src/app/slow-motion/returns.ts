@@ -5,20 +5,16 @@ import type { StepLink } from "../browser/index.ts";
 import type { AppStore, Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
-import { withWrites } from "./slow-motion.ts";
-import { findStep, linkClock } from "./step-links.ts";
+import { play, withWrites } from "./slow-motion.ts";
+import { linkClock } from "./step-links.ts";
 
 /** Replays the return that was completed at this instant. */
 export function watchReturn(store: AppStore, at: Instant | undefined, link?: StepLink): void {
   withWrites(store, ({ returnReplayOf }) => {
-    const { session, showError, startSlowMotion } = store.getState();
+    const { session, showError } = store.getState();
     const replay = session && at !== undefined ? returnReplayOf(session, at) : undefined;
     if (replay === undefined) return showError(slowMotionText.returnGone);
-
-    session?.playhead?.pause();
-    const isPlaying = link === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-    const step = link === undefined ? 0 : findStep(replay.steps, link, linkClock(session));
-    startSlowMotion({ replay, step: Math.min(step, replay.steps.length - 1), isPlaying });
+    play(store, replay, link);
   });
 }
 

@@ -50,7 +50,7 @@ export function watchElection(
   );
 }
 
-function play(store: AppStore, replay: Replay, step: StepLink | undefined): void {
+export function play(store: AppStore, replay: Replay, step: StepLink | undefined): void {
   const { session } = store.getState();
   session?.playhead?.pause();
   const isPlaying = step === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -122,6 +122,7 @@ export function updateReplay(store: AppStore): void {
     return;
   }
 
+  if (slowMotion.replay.type !== "election") return;
   const { span, steps } = slowMotion.replay;
   const newer = sessionElections(session).find(({ after }) => after === span.after);
   const replay = newer && replayOf(session, newer);

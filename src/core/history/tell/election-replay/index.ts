@@ -4,6 +4,8 @@ export {
   type Replay,
   type ReplayStep,
   type RequestReplay,
+  type ReturnReplay,
+  type ReturnView,
   type RoleChange,
   type StepMessage,
   type VoteOutcome,

@@ -4,7 +4,11 @@
  */
 import type { Instant } from "../../../base/index.ts";
 import type { Cluster, NodeStatus } from "../../../stream/cluster/index.ts";
-import type { EntryId, ReplicatedLogs } from "../../../stream/replicated-log/index.ts";
+import type {
+  EntryId,
+  MemberReturn,
+  ReplicatedLogs,
+} from "../../../stream/replicated-log/index.ts";
 import type { Election } from "../../explain/index.ts";
 
 export type VoteOutcome = "granted" | "refused";
@@ -80,6 +84,8 @@ export interface WriteView {
     | "replaced"
     | "refused"
     | "overwritten";
+  /** Set if the step is one of a member's return, which is only drawn as that phase. */
+  readonly return?: ReturnView;
   /** The entry that is followed. */
   readonly entry: EntryId;
   /** The term of the entry that this step is about, which may be the one that replaces it. */
@@ -108,6 +114,24 @@ export interface WriteView {
    * earlier.
    */
   readonly isReported: boolean;
+}
+
+/** What a step of a member's return shows. */
+export interface ReturnView {
+  /** A catch-up has the first five. An old leader has the last three, and `refuses`. */
+  readonly phase:
+    | "lacks"
+    | "checks"
+    | "refuses"
+    | "accepts"
+    | "relabels"
+    | "claims"
+    | "stands"
+    | "follows";
+  /** The member that returns. */
+  readonly member: string;
+  /** The leader's entry that is compared with the member's, and whether the two match. */
+  readonly check?: EntryId & { readonly leader: string; readonly isAccepted: boolean };
 }
 
 export interface ReplayStep {
@@ -188,7 +212,7 @@ export interface ReplaySection {
   readonly reason: string;
 }
 
-export type Replay = ElectionReplay | WriteReplay | RequestReplay;
+export type Replay = ElectionReplay | WriteReplay | RequestReplay | ReturnReplay;
 
 export interface ElectionReplay extends ReplaySteps {
   readonly type: "election";
@@ -215,6 +239,12 @@ export interface RequestReplay extends ReplaySteps {
   readonly type: "request";
   /** When its `write-request` was received. */
   readonly at: Instant;
+}
+
+/** A follower that catches up, or an old leader that learns of its successor. */
+export interface ReturnReplay extends ReplaySteps {
+  readonly type: "return";
+  readonly found: MemberReturn;
 }
 
 interface ReplaySteps {

@@ -1,2 +1,2 @@
 export { replayReturn } from "./replay-return.ts";
-export type { ReturnReplay, ReturnView } from "./return-view.ts";
+export type { ReturnReplay, ReturnView } from "../election-replay/index.ts";

@@ -22,9 +22,14 @@ import {
   termInRuns,
 } from "../../../stream/replicated-log/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
-import type { ReplayStep, StepMessage, WriteView } from "../election-replay/index.ts";
+import type {
+  ReplayStep,
+  ReturnReplay,
+  ReturnView,
+  StepMessage,
+  WriteView,
+} from "../election-replay/index.ts";
 import { findCall, findMessage, kindOf, textOf } from "../write-replay/index.ts";
-import type { ReturnReplay, ReturnView } from "./return-view.ts";
 
 interface ReturnSource {
   readonly history: Pick<ReplicatedLogHistory, "logsAt">;
@@ -123,8 +128,7 @@ export function replayReturn(found: MemberReturn, source: ReturnSource): ReturnR
   const occasion = isCatchUp ? `${nameOf(member)} is behind` : "An old leader";
   const title = backAt === undefined ? occasion : `${nameOf(member)} returns`;
   return {
-    type: "request",
-    at,
+    type: "return",
     found,
     title,
     steps,
