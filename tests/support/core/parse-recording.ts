@@ -37,7 +37,7 @@ export function parseRecording(text: string): Result<Recording, string> {
       markers.push({ at: entry.at, text: entry.text });
     } else if (entry.type === "gap") {
       gaps.push({ at: entry.at, text: entry.text });
-    } else if (entry.type !== "idle") {
+    } else if (entry.type !== "idle" && entry.type !== "delay") {
       complaints.push(entry.sentence);
     }
   }

@@ -47,9 +47,11 @@ test.for(SEEDS)("lecture %d on an exporter without extensions stops once at each
   expect(winners).toEqual(trueWinners);
 
   // Its only other stops are at write requests.
-  const requestTimes = viewers[0]!.stream.flatMap(({ at, messages }) =>
-    messages.some((each) => each.type === "event" && each.details === "write-request") ? at : [],
+  const requestTimes = new Set(
+    viewers[0]!.stream.flatMap(({ at, messages }) =>
+      messages.some((each) => each.type === "event" && each.details === "write-request") ? at : [],
+    ),
   );
-  const others = stops.filter(({ type, at }) => type !== "request" || !requestTimes.includes(at));
+  const others = stops.filter(({ type, at }) => type !== "request" || !requestTimes.has(at));
   expect(others).toHaveLength(winners.length);
 });
