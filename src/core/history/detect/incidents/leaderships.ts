@@ -161,7 +161,7 @@ export class Leaderships {
         extended(leadership, {
           end,
           wentDown: true,
-          ...(node.isFirstSight && { endedUnseen: true }),
+          ...(node.isFirstSight && end === update.at && { endedUnseen: true }),
         }),
       );
     } else if (node?.deposedBy !== undefined && !members.leaders.has(uuid)) {
