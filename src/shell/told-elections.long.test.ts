@@ -59,7 +59,7 @@ it("tells the race of the timers, the first request, and the failed round as one
   expect(members.filter(({ role }) => role === "candidate")).toEqual([]);
 });
 
-it("says without terms whose heartbeats stopped, which leader is newer, and who gave up", () => {
+it("says without terms whose heartbeats stopped, who replaced it, and when it calls again", () => {
   const { folded = [] } = replaysIn(plain.page.live).at(-1)?.replay ?? {};
   expect(folded[0]?.headline).toContain("node-3");
   expect(folded.find(({ timedOut }) => timedOut)?.explanation).toBe(
@@ -67,8 +67,9 @@ it("says without terms whose heartbeats stopped, which leader is newer, and who 
   );
   expect(sentencesOf(plain)).toEqual(
     expect.arrayContaining([
-      "Two leaders: node-1, node-3. node-1 is the newer, and a replaced leader can't commit.",
-      "node-3 no longer claims to lead. node-1 leads.",
+      "node-1 was elected …, after node-3 fell silent.",
+      "Two leaders: node-1, node-3. Only a leader of the newest term can commit.",
+      "node-3 is back. node-1 leads.",
     ]),
   );
 });
