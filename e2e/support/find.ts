@@ -1,7 +1,6 @@
 /** Finds elements as users do, by role and name: in the whole page, or in one part of it. */
 import { type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { headerText } from "../../src/app/header/header.text.ts";
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 import { statusLineText } from "../../src/app/ui/status/status-line.text.ts";
 
@@ -45,10 +44,7 @@ export const playButton = (scope: Scope): Locator =>
   scope.getByRole("button", { name: /^(Play|Pause)( the simulation)?$/ });
 
 /** The button that leads on in a lesson, whatever it says. */
-export const lessonButton = (lesson: Locator): Locator => {
-  const names = Object.values(lessonText.onward).join("|");
-  return lesson.getByRole("button", { name: new RegExp(`^(${names})$`) });
-};
+export const lessonButton = (lesson: Locator): Locator => lesson.locator(".lesson-onward");
 
 /** What is listed with that name: a fact of a node, of a message, of the protocol. */
 export const fact = (scope: Page | Locator, name: string | RegExp): Locator =>

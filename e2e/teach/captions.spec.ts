@@ -84,7 +84,7 @@ test("students get a titled lesson with its values and no editor, and Undo", asy
   await page.keyboard.press("m");
   await page.keyboard.press("w");
   await expect(page.getByRole("alert")).toHaveText(captionText.lost(2));
-  await button(captionText.undo).click();
+  await page.getByRole("button", { name: captionText.undo, exact: true }).click();
   await expect(said(page, "First")).toBeVisible();
   await page.keyboard.press("PageDown");
   await expect(said(page, lessonText.stepOf(2, 3))).toBeVisible();

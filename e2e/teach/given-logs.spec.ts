@@ -56,3 +56,23 @@ test("Figure 7 is pasted, answered, opened from its link and played", async ({ p
   await expect(page.getByRole("img", { name: /^c, leader, term 8/ })).toBeVisible();
   await expect(page.locator(".of-logs")).toContainText("no commit seen");
 });
+
+test("long names stay apart, and leave the verdicts in view", async ({ page }) => {
+  const logs = FIGURE_7.split("\n").map((line) => line.replace(/^leader for term 8|^\(.\)/, ""));
+  await page.setViewportSize({ width: 1_280, height: 800 });
+  await page.goto(pathToFileURL(`${PAGE}/../raftglass-classroom.html`).href);
+  await page.getByRole("button", { name: "More", exact: true }).click();
+  await page.locator("summary", { hasText: "given logs" }).click();
+  await page.getByRole("button", { name: "Given logs…" }).click();
+  const lines = logs.slice(1).map((log, at) => `Server ${at + 1}: ${log}`);
+  await page.getByRole("textbox").fill(lines.join("\n"));
+  await page.getByRole("button", { name: "Start, paused" }).click();
+  await page.getByRole("button", { name: "Show the answers" }).click();
+
+  await expect(page.locator(".given-verdict").last()).toBeInViewport({ ratio: 1 });
+  const names = page.locator(".ring-label .server-name");
+  await expect(names).toHaveText(lines.map((line) => line.slice(0, 8)));
+  expect(
+    await names.evaluateAll((all) => all.filter((name) => name.scrollWidth > name.clientWidth)),
+  ).toEqual([]);
+});

@@ -63,7 +63,7 @@ test("a student sees an answer only after choosing, and keeps choice and verdict
   await expect(said(page, "First")).toBeVisible();
   await goOnTo(page, "Second");
   await goOnTo(page, "Third");
-  for (const key of ["ArrowRight", "PageDown", "2"]) await page.keyboard.press(key);
+  for (const key of ["ArrowRight", "PageDown", "Space", "2"]) await page.keyboard.press(key);
   await expect(page.getByRole("radio").last()).toBeChecked();
   await expect(said(page, "It won.")).toHaveCount(0);
 

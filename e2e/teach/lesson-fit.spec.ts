@@ -69,7 +69,7 @@ test("a small phone keeps a step's text below its question", async ({ page, serv
   const text = page.getByText("A client is about to ask");
   await text.scrollIntoViewIfNeeded();
   await expect(text).toBeInViewport({ ratio: 0.9 });
-  await page.locator(".lesson-onward").click();
+  await page.locator(".show-answer").click();
   await expect(page.locator(":disabled > legend")).toBeInViewport({ ratio: 1 });
 });
 

@@ -279,7 +279,7 @@ for (const [width, height, theme] of [
 
       expect(size).toEqual([width, height]);
       expect(await axeFinds(page)).toEqual([]);
-      await lessonButton(lesson(page)).click();
+      await lesson(page).getByRole("button", { name: lessonText.onward.asking }).click();
       await expect(lesson(page).getByText(lessonText.rightAnswer)).toBeVisible();
       expect(await axeFinds(page)).toEqual([]);
     });

@@ -71,6 +71,35 @@ test("all eleven lessons at a brisk pace end as done, with the right scores", as
   expect(await axeFinds(page)).toEqual([]);
 });
 
+for (const [width, height, query] of [
+  [1_280, 720, ""],
+  [390, 664, ""],
+  [1_280, 720, "?projector"],
+] as const) {
+  test(`hurrying on forfeits no question at ${width}x${height}${query}`, async ({ plain }) => {
+    const { page } = plain;
+    const show = button(page, onward.asking);
+    await page.setViewportSize({ width, height });
+    await plain.visit(`${query}#lesson=election/waiting`);
+    await expect(main(page)).toHaveAttribute("aria-busy", "false");
+    const skip = await main(page).boundingBox();
+    if (skip === null) throw new Error("The main button is not drawn.");
+
+    const press = () => page.mouse.click(skip.x + skip.width - 10, skip.y + skip.height / 2);
+    await expect.poll(() => press().then(() => show.isVisible())).toBe(true);
+    await press();
+    if (query === "") await page.keyboard.press("ArrowRight");
+    await expect(page.getByRole("radio").first()).toBeEnabled();
+    expect(JSON.stringify(await storedAnswers(page))).not.toContain("waiting");
+
+    await show.scrollIntoViewIfNeeded();
+    const box = await show.boundingBox();
+    expect(box && (box.y + box.height <= skip.y || box.x + box.width <= skip.x)).toBe(true);
+    await show.click();
+    await expect(page.locator(".because")).toBeVisible();
+  });
+}
+
 test("a double click checks an answer once, and goes on by one step", async ({ page, server }) => {
   await openQuestion(page, server.page, "election/waiting");
   await page.keyboard.press("3");

@@ -4,7 +4,7 @@ import { type KeyPress, hasModifier, keyNamesOf } from "./key-press.ts";
 /**
  * A table of keyboard shortcuts. Each row has the keys' labels and their description, both for the
  * help, and a map from `KeyboardEvent.key` to an action's name. In that map, letters are in lower
- * case, with "Shift+" or "Alt+" before them where that matters.
+ * case, with "Shift+", "Alt+" or "Ctrl+" before them where that matters.
  */
 export type KeyTable = readonly (readonly [
   labels: readonly string[],
@@ -25,18 +25,19 @@ type ValueOf<Row> = Row extends readonly [unknown, unknown, infer Actions]
 /** The names of all actions of a table: a listener must have a function for each. */
 export type KeyAction<Table extends KeyTable> = ValueOf<Table[number]>;
 
-/** The action of a key. Keys with Ctrl or Meta have none: they belong to the browser. */
+/** The action of a key. Meta counts as Ctrl, and the browser keeps both with Shift or Alt. */
 export function actionOf<Table extends KeyTable>(
   table: Table,
   press: KeyPress,
 ): KeyAction<Table> | undefined {
   const { shiftKey = false, ctrlKey = false, metaKey = false } = press;
   const isModified = hasModifier(press);
-  if (isModified && (ctrlKey || metaKey)) return undefined;
+  const hasControl = isModified && (ctrlKey || metaKey);
+  if (hasControl && (shiftKey || press.altKey === true)) return undefined;
 
   const names = keyNamesOf(press).flatMap((name) => [
     ...(shiftKey ? [`Shift+${name}`] : []),
-    isModified ? `Alt+${name}` : name,
+    isModified ? `${hasControl ? "Ctrl" : "Alt"}+${name}` : name,
   ]);
   for (const each of names) {
     const row = table.find(([, , actions]) => Object.hasOwn(actions, each));

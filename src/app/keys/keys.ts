@@ -196,6 +196,7 @@ export const PLAYGROUND_KEYS = [
     { e: "rules", j: "nextDecision", k: "previousDecision" },
   ],
   [["Del"], "Drop the open message, or the next to arrive", { Delete: "drop", Backspace: "drop" }],
+  [["Ctrl", "Z"], "Undo the last action", { "Ctrl+z": "undo" }],
   [["T"], "Let an election timer run out", { t: "timeOut" }],
   [
     ["←", "→", "Home", "End"],

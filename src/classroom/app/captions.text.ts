@@ -15,8 +15,12 @@ export const captionText = {
   undo: "Undo",
   unfinished: "Unfinished question",
   finish: "Finish it",
-  notShared: (at: Microseconds) =>
-    `The question at ${inSeconds(at)} is unfinished, so it is not in any link or file yet.`,
+  /** `hasEarlier`: the question was finished before it was edited. */
+  notShared: (at: Microseconds, hasEarlier = false) =>
+    `The question at ${inSeconds(at)} is unfinished, so ` +
+    (hasEarlier
+      ? "links and files have its last finished form."
+      : "it is not in any link or file yet."),
   left: {
     list: "Earlier lessons, newest first",
     name: (title: string | undefined) =>
@@ -33,7 +37,7 @@ export const captionText = {
   reason: "Why",
   remove: "Remove",
   done: "Done",
-  noQuestion: "Write the question, or clear the answers.",
+  noQuestion: "Write the question, or clear the answers and the reason.",
   tooFewAnswers: "A question needs at least two answers.",
   noRightAnswer: "Mark the right answer.",
   tooMany: `A run can have at most ${CAPTION_LIMITS.captions} captions.`,

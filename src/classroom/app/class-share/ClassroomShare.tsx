@@ -15,6 +15,7 @@ import { type JobControl, useJobs } from "../../../app/share/use-job.ts";
 import { mayHoldBackFiles } from "../../../app/capture/file-output.ts";
 import { pageFileLoader, recordedRun, saveFile } from "../../../app/share/saving.ts";
 import { captionText } from "../captions.text.ts";
+import { simulationOf } from "../simulation-view.ts";
 import { useFirstUnfinished } from "./unfinished-questions.ts";
 import "../../../app/share/share.css";
 import "./classroom-share.css";
@@ -78,7 +79,11 @@ export function LocalLinkWarning() {
 /** Warns if the open run has a question that its link lacks. Otherwise it renders nothing. */
 export function UnfinishedWarning() {
   const at = useFirstUnfinished();
-  return at === undefined ? null : <Warning text={captionText.notShared(at)} role="alert" />;
+  const hasEarlier = useAppStore((state) =>
+    simulationOf(state)?.script.captions.some((each) => each.at === at && each.question),
+  );
+  if (at === undefined) return null;
+  return <Warning text={captionText.notShared(at, hasEarlier)} role="alert" />;
 }
 
 function Warning(props: { text: string; role?: "alert" }) {

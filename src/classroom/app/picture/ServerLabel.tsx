@@ -1,6 +1,7 @@
 /** A server's label in the ring: its value on its shape; name, role and term beside it. */
 import { type ReactNode, useContext } from "react";
 import { termClass } from "../../../app/ui/term-class.ts";
+import { ServerName } from "./ServerName.tsx";
 import { StoredValue } from "./StoredValue.tsx";
 import { type RingLayout, em } from "./ring-layout.ts";
 import { type DrawnServer, serverRoleText, statusOfServer } from "./server-status.ts";
@@ -36,9 +37,7 @@ export function ServerLabel(props: {
       )}
       <div className="ring-label">
         {props.children}
-        <bdi translate="no" className="server-name">
-          {node.name}
-        </bdi>
+        <ServerName name={node.name} />
         <span className={`role role-${node.isLearner ? "learner" : statusOfServer(node)}`}>
           {serverRoleText(node)}
           {props.note}

@@ -17,6 +17,7 @@ export {
   VOTE_LEGEND,
 } from "./PictureLegend.tsx";
 export { Ring, useRingLayout } from "./Ring.tsx";
+export { ServerName, cutName } from "./ServerName.tsx";
 export { RingClients } from "./RingClients.tsx";
 export { MOST_WIRED, type RingProps, cutOf } from "./RingDrawing.tsx";
 export { ServerLabel } from "./ServerLabel.tsx";

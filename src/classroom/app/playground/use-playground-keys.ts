@@ -7,15 +7,15 @@ import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../app/keys/keys.ts";
 import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
 import { hasSelection } from "../../../app/store/index.ts";
 import { TEXT_FIELDS, useKeys, usePage } from "../../../app/ui/page/index.ts";
-import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
 import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
 import type { ProjectorView } from "../lessons/index.ts";
 import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";
-import { makeMove } from "./moves.ts";
+import { makeMove, undoMove } from "./moves.ts";
 import { closeSide, playground, toggleProgress, toggleSide } from "./playground-state.ts";
 import { stepDecision } from "./rules/rules-state.ts";
 import { inspectMessage } from "./scene/inspect-message.ts";
+import { usePlayControls } from "./use-play-controls.ts";
 import { targetOf } from "./targets.ts";
 import { shownState } from "../picture/index.ts";
 
@@ -28,7 +28,7 @@ const SCROLLED = ".playground-side *, .play-logs *, input";
 export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
   const page = usePage();
   const { store, actions } = page;
-  const controls = { ...useTimeControls(), mark: captionControls(page).edit };
+  const controls = { ...usePlayControls(), mark: captionControls(page).edit };
 
   const isInScope = ({ key, altKey }: KeyboardEvent, target: Element): boolean => {
     // Alt and ← is the browser's Back, unless a server is chosen.
@@ -68,6 +68,8 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
       }
     } else if (!canAct || projector.isBlank || state === undefined) {
       return false;
+    } else if (name === "undo") {
+      undoMove(store.getState());
     } else if (name === "more") {
       toggleSide("more");
     } else if (name === "rules") {

@@ -153,6 +153,7 @@ function forkOnAction(
       present.pause();
     },
     step: () => void (past()?.step(1, "message") ?? present.step()),
+    undo: leaving((from) => present.undo(from)),
     seek: leaving((at) => present.seek(at)),
     restart: leaving((setup) => present.restart(setup)),
     openRun: leaving((text, from) => present.openRun(text, from)),

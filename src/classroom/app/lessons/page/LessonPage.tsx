@@ -68,7 +68,11 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   const shownView = !isSwapped ? firstView : firstView === "logs" ? "picture" : "logs";
 
   useStepKeys(LESSON_KEYS, {
-    goOn: open.goOn,
+    goOn(key) {
+      // A student's → waits for a choice, like its button. A presenter's clicker can't choose.
+      const isUnchosen = open.state === "asking" && open.chosen === undefined;
+      if (!isUnchosen || key !== "ArrowRight" || projector.isOn) open.goOn();
+    },
     goBack: open.goBack,
     replay: open.replay,
     pause: open.togglePause,
@@ -92,7 +96,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
         <StepPicture found={found} open={open} view={shownView} isProjected={projector.isOn} />
         {view === "both" && <Tabs isLogs={shownView === "logs"} onSwap={swap} />}
       </div>
-      <StepWords found={found} open={open} isLow={screen === "low"} />
+      <StepWords found={found} open={open} screen={screen} />
     </section>
   );
 }

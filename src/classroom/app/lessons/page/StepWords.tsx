@@ -4,15 +4,16 @@ import type { Question } from "../../../core/simulation/index.ts";
 import { STEPPER, readAddress } from "../../../../app/browser/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { lessonText } from "../lessons.text.ts";
-import { type StepInLesson, figurePartOf, navigationOf } from "../lesson-plans.ts";
+import { type StepInLesson, type StepScreen, figurePartOf, navigationOf } from "../lesson-plans.ts";
 import { useLessonProgress } from "../lesson-progress.ts";
 import { PlayButton, TryButton } from "./StepButtons.tsx";
 import { RichText } from "./RichText.tsx";
 import { KEY_POPOVER } from "./StepPicture.tsx";
 import type { OpenStep } from "./use-step.ts";
 
-export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: boolean }) {
-  const { found, open, isLow } = props;
+export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: StepScreen }) {
+  const { found, open, screen } = props;
+  const isProjected = screen === "projector";
   const { plan, planned } = found;
   const { isEmbedded } = readAddress();
   const way = navigationOf(found);
@@ -24,12 +25,20 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: b
   const isAnswered =
     state === "answered" || (state === "finished" && step.prediction !== undefined);
   const isAsked = state === "asking" || isAnswered;
+  const isUnchosen = state === "asking" && chosen === undefined;
   const words = useScrollToTop(`${key} ${isAsked} ${isAnswered}`);
+
+  // It has a place of its own, where no click that was meant to skip ahead can hit it.
+  const showAnswer = state === "asking" && (
+    <Button className="button show-answer" disabled={!isUnchosen} onClick={open.goOn}>
+      {lessonText.onward.asking}
+    </Button>
+  );
 
   return (
     <div className={`lesson-words${isAsked ? " is-asked" : ""}${isAnswered ? " is-answered" : ""}`}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a low screen it scrolls */}
-      <div className="lesson-read" ref={words} tabIndex={isLow ? 0 : undefined}>
+      <div className="lesson-read" ref={words} tabIndex={screen === "low" ? 0 : undefined}>
         <h2>{step.title}</h2>
         {/* Once the question is answered, its explanation replaces the text. */}
         {!isAnswered && (
@@ -53,10 +62,15 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: b
             onChoose={open.choose}
           />
         )}
+        {!isProjected && showAnswer}
         {isAnswered && isRetried && <p className="muted first-counts">{lessonText.firstCounts}</p>}
       </div>
       <footer className="lesson-go">
-        <span className="lesson-count">{lessonText.stepOf(way.number, way.steps.length)}</span>
+        {isProjected && isUnchosen ? (
+          showAnswer
+        ) : (
+          <span className="lesson-count">{lessonText.stepOf(way.number, way.steps.length)}</span>
+        )}
         <Button
           className="button lesson-back"
           aria-label={lessonText.back}
@@ -71,11 +85,12 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: b
         </Button>
         <TryButton found={found} open={open} isShort={!isEmbedded} />
         <Button
-          className={`button lesson-onward${isMain(open, chosen) ? " primary" : ""}`}
+          className={`button lesson-onward${state === "playing" || isUnchosen ? "" : " primary"}`}
           aria-busy={open.isOpening}
-          onClick={open.goOn}
+          aria-disabled={isUnchosen}
+          onClick={isUnchosen ? undefined : open.goOn}
         >
-          {onwardText(found, open, chosen)}{" "}
+          {onwardText(found, open)}{" "}
           <kbd translate="no" aria-hidden="true">
             →
           </kbd>
@@ -96,15 +111,11 @@ function useScrollToTop(content: string) {
   return element;
 }
 
-function isMain({ state }: OpenStep, chosen: number | undefined): boolean {
-  return state !== "playing" && !(state === "asking" && chosen === undefined);
-}
-
-function onwardText(found: StepInLesson, { state }: OpenStep, chosen: number | undefined): string {
+function onwardText(found: StepInLesson, { state }: OpenStep): string {
   const { onward } = lessonText;
   if (state === "playing") return onward.playing;
   if (state === "reading") return onward.next;
-  if (state === "asking") return chosen === undefined ? onward.asking : onward.chosen;
+  if (state === "asking") return onward.chosen;
   const { lecture } = readAddress();
   const next = navigationOf(found).next;
   if (next === undefined) return onward.finish;

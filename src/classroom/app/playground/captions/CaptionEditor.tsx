@@ -50,7 +50,8 @@ function CaptionForm({ at }: { at: Microseconds }) {
   };
 
   const stepLink = (): string | undefined => {
-    if (!questionOf(draft).ok) setRefusal(text.notShared(at));
+    const hasEarlier = script()?.captions.some((each) => each.at === at && each.question);
+    if (!questionOf(draft).ok) setRefusal(text.notShared(at, hasEarlier));
     return runText && addressOfRun(stepText(runText, at));
   };
 

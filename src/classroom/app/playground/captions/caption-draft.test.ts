@@ -22,4 +22,7 @@ it("says what an incomplete question lacks", () => {
     { error: captionText.tooFewAnswers },
     { error: captionText.noRightAnswer },
   ]);
+  expect(questionOf({ ...draftOf(), because: "It has entry 2." })).toMatchObject({
+    error: captionText.noQuestion,
+  });
 });

@@ -22,12 +22,16 @@ export function draftOf(caption?: Caption): Draft {
 export function questionOf(draft: Draft): Result<Question | undefined, string> {
   const question = captionLine(draft.question);
   const filled = [...draft.choices.map(captionLine).entries()].filter(([, text]) => text !== "");
-  if (question === "") return filled.length === 0 ? ok(undefined) : fail(captionText.noQuestion);
+  const because = captionLine(draft.because);
+  if (question === "") {
+    return filled.length === 0 && because === "" ? ok(undefined) : fail(captionText.noQuestion);
+  }
+
   if (filled.length < 2) return fail(captionText.tooFewAnswers);
   const answer = filled.findIndex(([field]) => field === draft.answer);
   if (answer === -1) return fail(captionText.noRightAnswer);
   const choices = filled.map(([, text]) => text);
-  return ok({ question, choices, answer, because: captionLine(draft.because) });
+  return ok({ question, choices, answer, because });
 }
 
 /**

@@ -11,6 +11,7 @@ import {
   MessageSign,
   PictureLegend,
   ProgressMarks,
+  ServerName,
   TIMER,
   VOTE_LEGEND,
   keepInView,
@@ -157,12 +158,10 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
 
   const headOf = (node: SimulatedNode) => (
     <>
-      <bdi
-        translate="no"
-        className={`server-name${node === target ? " chosen" : ""}${node.id === deciding ? " deciding" : ""}`}
-      >
-        {node.name}
-      </bdi>
+      <ServerName
+        name={node.name}
+        className={`${node === target ? "chosen" : ""}${node.id === deciding ? " deciding" : ""}`}
+      />
       {leader && (
         <span className="marks-before">{marksBefore(first + hidden, node, leader).join("\n")}</span>
       )}

@@ -130,3 +130,51 @@ describe("a run", () => {
     expect(responses.at(-1)?.status?.state.brokenRules).toEqual([fault.id]);
   });
 });
+
+describe("undo", () => {
+  const ACTIONS = [
+    { type: "crash", node: 1 },
+    { type: "isolate", node: 2 },
+  ] as const;
+
+  it.each([
+    ["at the beginning", 0, 0],
+    ["in a pause", seconds(3), 0],
+    ["between the events of a step", seconds(3), 7],
+  ])("takes back one action at a time, of several %s", (_, at, steps) => {
+    const { once, go } = engine();
+    go({ type: "begin-run", run: { setup: SETUP, actions: [], until: at }, at }, at);
+    for (let step = 0; step < steps; step++) once({ type: "step" });
+    const look = () => once({ type: "set-captions", captions: [] }).status;
+
+    const before = ACTIONS.map((action) => {
+      const status = look();
+      return { status, said: once({ type: "act", at: undefined, action }).explanations };
+    });
+    go({ type: "seek", at: seconds(6) }, seconds(6));
+
+    for (const { status, said } of before.toReversed()) {
+      const undone = once({ type: "undo", from: 0 });
+      expect(undone.status?.state).toEqual(status?.state);
+      expect(undone.status?.runText).toBe(status?.runText);
+      expect(undone.discardAfter).toBe(undone.at - 1);
+      expect(undone.explanations).not.toContainEqual(said[0]);
+    }
+    expect(once({ type: "undo", from: 0 }).refusal).toBe("There is no action to undo.");
+  });
+
+  it("leaves the actions of the setup, and those that a caption follows", () => {
+    const captioned = { ...RUN, captions: [{ at: seconds(2), text: "It is back." }] };
+    for (const [run, from] of [
+      [RUN, seconds(3)],
+      [captioned, 0],
+    ] as const) {
+      const { once, go } = engine();
+      go({ type: "begin-run", run, at: run.until }, run.until);
+      expect(once({ type: "undo", from })).toMatchObject({
+        at: run.until,
+        refusal: "There is no action to undo.",
+      });
+    }
+  });
+});
