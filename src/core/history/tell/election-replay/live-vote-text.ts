@@ -1,8 +1,7 @@
 /** Says in a few words why a round of voting has failed. Slow motion has the details. */
-import { countOf } from "../../../base/index.ts";
-import type { NameOfUuid } from "../../detect/incidents/index.ts";
+import { compareNames, countOf } from "../../../base/index.ts";
+import { type NameOfUuid, namesText } from "../../detect/incidents/index.ts";
 import type { RoundFailure } from "./failed-rounds.ts";
-import { listNames } from "./step-text.ts";
 
 /** More voters than this are counted instead of named. */
 const NAMED_LIMIT = 3;
@@ -11,8 +10,8 @@ export function describeFailedRound(
   { hindrance, candidate, voters }: RoundFailure,
   nameOf: NameOfUuid,
 ): string {
-  const who =
-    voters.length > NAMED_LIMIT ? countOf(voters.length, "voter") : listNames(voters, nameOf);
+  const names = [...new Set(voters)].map(nameOf).toSorted(compareNames);
+  const who = voters.length > NAMED_LIMIT ? countOf(voters.length, "voter") : namesText(names);
 
   const sentences = {
     "log-behind": `${nameOf(candidate)} was refused, as its log is behind.`,
