@@ -162,6 +162,13 @@ test.each([
   }
 });
 
+test("whoever only forwards a student's run is no student", async () => {
+  const headers = `From: Tara <t@example.org>\nSubject: Fwd: hw\n${MIME}`;
+  const forward = (link: string) => `${headers}\nFYI.\n\nFrom: Lena <l@example.org>\n\n${link}\n`;
+  expect(await read(forward(URL))).toEqual(["Lena"]);
+  expect(await read(forward("No link."))).toContain(`Tara: ${NONE}`);
+});
+
 test("a link below the teacher's quoted mail is the student's", async () => {
   const headers = `From: Ann <a@example.org>\nTo: Dr Roy <roy@example.org>\n${MIME}`;
   for (const from of ["From: Roy <Roy@example.org>", "From: Dr Roy\nSent: Monday"]) {

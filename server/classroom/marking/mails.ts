@@ -16,6 +16,7 @@ export interface Mail {
 const HEADERS = /^(?:[\w-]+:.*\n(?:[ \t].*\n)*)+/gm;
 const RAW_HEADER = /^(?:MIME-Version|Content-Type|Content-Transfer-Encoding|Message-ID):/im;
 const ENCODED = /^Content-Transfer-Encoding:\s*(?:base64|quoted-printable)/im;
+const FORWARD = /^\s*fwd?:/i;
 const FROM = /^((?:> ?)*)From:(.*)/i;
 /** Shows that a `From:` without an address, as Outlook writes it, begins a mail. */
 const BELOW_FROM = /^(?:Sent|To):\s/i;
@@ -64,7 +65,15 @@ async function readRawMail(raw: string, firstLine: number): Promise<readonly Mai
     ...line,
     number: firstLine + Math.min(line.number, count) - 1,
   }));
-  return cutAtSenders({ sender: nameOf(from), lines }, to);
+  const [outer, ...forwarded] = cutAtSenders({ sender: nameOf(from), lines }, to);
+
+  // Somebody who only passes on another's run is no student.
+  const isPassedOn = FORWARD.test(subject) && forwarded.some(hasRun);
+  return outer === undefined || (isPassedOn && !hasRun(outer)) ? forwarded : [outer, ...forwarded];
+}
+
+function hasRun({ lines }: Mail): boolean {
+  return lines.some(({ links }) => links.some(({ runText }) => runText !== ""));
 }
 
 /** Cuts a mail at each `From:`, unless that only quotes one of its `recipients`, as a reply does. */
