@@ -327,7 +327,11 @@ test("the legend has room for all that an election draws, and keeps it", async (
 
   const row = page.locator(".legend-recent");
   const before = await row.textContent();
+  const records = () => page.evaluate(() => window.raftglass.records);
+  const known = await records();
   exporter.send(later(60_000), ...heartbeats());
+  // If the 2 s passed first, the marks would be idle for all of that minute.
+  await expect.poll(records).toBeGreaterThan(known);
   await clock.pass(2_000);
   await expect(row).toHaveText(before ?? "");
 
