@@ -209,7 +209,8 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
 
   const onOpen = (): void => {
     isOpen = true;
-    noteAdmitted(url);
+    // Only a relay agrees on a sub-protocol. A cluster's own token is never stored.
+    if (socket.protocol !== "") noteAdmitted(url);
     handlers.onOpen();
   };
 

@@ -1,5 +1,5 @@
 /**
- * Keeps the tokens of the exporters that a viewer has typed, for as long as the tab lasts. The page's
+ * Keeps the tokens of the relays that a viewer has typed, for as long as the tab lasts. The page's
  * address doesn't have them, so a reload would lose them. Each goes only to where it has worked.
  */
 import { TOKEN_PARAMETER } from "../../core/base/index.ts";
@@ -12,7 +12,7 @@ export function keepExporterTokens(inStorage: (place: string) => TokenStorage): 
   storageOf = inStorage;
 }
 
-/** Call this when an exporter has admitted the page at `url`. */
+/** Call this when a relay has admitted the page at `url`. */
 export function noteAdmitted(url: string): void {
   const token = new URL(url).searchParams.get(TOKEN_PARAMETER);
   if (token !== null) storageOf?.(placeOf(url)).write(token);
