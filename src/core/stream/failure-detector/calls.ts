@@ -3,7 +3,8 @@
  *
  * Heartbeats put a bound on the pauses between calls, whatever writes come in between. So calls are
  * *regular* once they have gone on for several times their longest pause. For example, 20 calls
- * within 2 s are regular if they began with the leadership, but not after an idle minute.
+ * within 2 s are regular if they began with the leadership, but not after an idle minute. A pause
+ * after which the calls that were due arrive together was a stall of the stream, and one is forgiven.
  */
 import type { Instant } from "../../base/index.ts";
 import { isHeartbeat } from "../protocol/index.ts";
@@ -21,6 +22,8 @@ const SHORTEST_PAUSE_MS = 100;
 interface Pause {
   readonly ms: number;
   readonly until: Instant;
+  /** How many calls arrived together at its end. */
+  calls: number;
 }
 
 export class Calls {
@@ -45,14 +48,16 @@ export class Calls {
     this.until = from;
     this.aliveAt = from;
     this.answeredAt = from;
-    this.#pauses = [{ ms: idleMs, until: from }];
+    this.#pauses = [{ ms: idleMs, until: from, calls: 0 }];
   }
 
   get areRegular(): boolean {
     const recent = this.#recentPauses();
     const [{ ms, until } = { ms: 0, until: this.from }] = recent;
     const pauses = this.hasHeartbeats || this.#wereRegular ? REGULAR.likely : REGULAR.others;
-    return this.until - (until - ms) >= Math.max(REGULAR.minMs, pauses * longestOf(recent));
+    const spanMs = this.until - (until - ms);
+    if (spanMs < REGULAR.minMs) return false;
+    return spanMs >= pauses * longestOf(recent) || spanMs >= pauses * longestButStall(recent);
   }
 
   /** The longest pause to expect. Of regular calls it is the second longest, to forgive a hiccup. */
@@ -67,7 +72,8 @@ export class Calls {
     const pauseMs = this.until < usualSince ? 0 : at - this.until;
     this.until = at;
     this.challengedAt = undefined;
-    if (pauseMs >= BURST_MS) this.#pauses.push({ ms: pauseMs, until: at });
+    if (pauseMs >= BURST_MS) this.#pauses.push({ ms: pauseMs, until: at, calls: 0 });
+    (this.#pauses.at(-1) as Pause).calls += 1;
     if (this.#pauses.length > KEPT_PAUSES) this.#pauses.shift();
 
     if (this.hasHeartbeats || details === this.#lastDetails) return;
@@ -83,6 +89,17 @@ export class Calls {
         until > this.until - RECENT_MS || index >= pauses.length - RECENT_PAUSES,
     );
   }
+}
+
+/** The second longest pause, if the longest ended with about as many calls as were due in it. */
+function longestButStall(pauses: readonly Pause[]): number {
+  const [longest, ...others] = pauses.toSorted((a, b) => b.ms - a.ms);
+  const usualMs = others[0]?.ms ?? Infinity;
+  const othersMs = others.reduce((sum, { ms }) => sum + ms, 0);
+  if (longest === undefined || othersMs < REGULAR.likely * usualMs) return Infinity;
+
+  const due = (others.reduce((sum, { calls }) => sum + calls, 0) * longest.ms) / othersMs;
+  return longest.calls > due / 2 && longest.calls < due * 2 ? usualMs : Infinity;
 }
 
 function longestOf(pauses: readonly Pause[]): number {
