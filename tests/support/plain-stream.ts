@@ -66,6 +66,13 @@ export function plainStream(habits: Habits = {}, firstLeaders = ["ash"]) {
       if ((own ?? uuid) === uuid) script.says(at - 30, uuid, "candidate", term);
       return script.says(at, uuid, "leader", term);
     },
+    /** What was sent in this time arrives together at its end. */
+    stalls(from: number, until: number) {
+      for (const [index, entry] of entries.entries()) {
+        if (entry.at >= from && entry.at < until) entries[index] = { ...entry, at: instant(until) };
+      }
+      return script;
+    },
     isAway(from: number, until: number) {
       entries.push({ type: "gap", at: instant(from), text: "lost" });
       entries.push({ type: "gap", at: instant(until), text: "open" });

@@ -199,7 +199,10 @@ export function tooFewAnswers(
   return { uuid: before.uuid, how: "lost contact with the majority", at: lack.begin, isLate: true };
 }
 
-/** A list can't show that a leader stepped down: that takes a later sign of life, or a handover. */
+/**
+ * A list can't show that a leader stepped down: that takes a later sign of life, or a handover. Nor
+ * does it date the loss, since a dead leader is demoted only when the others have missed it.
+ */
 export function onlyListed(
   incident: ElectionIncident,
   { before: { uuid, demotion, end } }: LossEvidence,
@@ -210,7 +213,7 @@ export function onlyListed(
   if (demotion === "silent" && end !== undefined && (isUnexplained || isOnlyWin)) {
     return { uuid, how: "fell silent", at: end, lastCallAt: end };
   }
-  return demotion && isUnexplained ? { ...lost, how: "was demoted" } : undefined;
+  return demotion && isUnexplained ? { ...lost, how: "was demoted", isLate: true } : undefined;
 }
 
 /** While an old leader that is cut off claims to lead, the fall of its successor is no incident. */
