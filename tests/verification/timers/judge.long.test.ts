@@ -1,7 +1,13 @@
 import { expect, test } from "vitest";
 import { instant } from "../../../src/core/base/index.ts";
 import { judge, stepMistakes } from "./judge.ts";
-import { trialOf } from "./trial.ts";
+import { type Trial, trialOf } from "./trial.ts";
+
+function mistakesIfIdle(trial: Trial) {
+  const idle = { restarts: [], calls: [], timeouts: [] };
+  const truth = new Map([...trial.truth.keys()].map((uuid) => [uuid, idle]));
+  return [...judge({ ...trial, truth }).mistakes.keys()];
+}
 
 test("the judge catches a range that promises too much time", () => {
   const { mistakes } = judge(trialOf(1, "ranged", false, { minMs: 3_900, maxMs: 6_000 }));
@@ -13,13 +19,16 @@ test("the judge catches rings and steps of timers that were never restarted, and
   const { read, mistakes } = judge(trial);
   expect([read.rings > 0, read.steps > 0, mistakes.size]).toEqual([true, true, 0]);
 
-  const idle = { restarts: [], calls: [], timeouts: [] };
-  const truth = new Map([...trial.truth.keys()].map((uuid) => [uuid, idle]));
-  expect([...judge({ ...trial, truth }).mistakes.keys()]).toEqual([
+  expect(mistakesIfIdle(trial)).toEqual([
     "a ring was refilled, and the timer was not",
     "the step's timer did not run out then",
-    "a timer had another time left",
   ]);
+});
+
+test("the judge catches a race of timers that never ran", () => {
+  // Only some lectures reveal a timeout.
+  const mistakes = [1, 2, 3, 4].flatMap((seed) => mistakesIfIdle(trialOf(seed, "ranged", false)));
+  expect(mistakes).toContain("a timer had another time left");
 });
 
 test.each([

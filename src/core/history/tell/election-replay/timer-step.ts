@@ -213,11 +213,12 @@ function findRace(
       continue;
     }
 
-    // An exporter that goes down may have made a last call that nobody reports.
+    // A later call may have restarted the timer unseen: one whose reply a cut has swallowed, or the
+    // last of an exporter that went down.
     const { caller } = bound.restart;
-    const wasWitness =
-      clusterBefore.nodes.get(caller)?.isExporter && cluster.nodes.get(caller)?.isInactive;
-    if (wasWitness && !habitsOf(cluster.origin).reportsArrivals) continue;
+    const hasEndedInSight =
+      cluster.nodes.get(caller)?.isInactive && !clusterBefore.nodes.get(caller)?.isExporter;
+    if (!hasEndedInSight && !habitsOf(cluster.origin).reportsArrivals) continue;
 
     // The same timer must still run when the member stands.
     const stands = steps.find((step) => candidateIn(step) === uuid);
