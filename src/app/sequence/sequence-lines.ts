@@ -18,6 +18,7 @@ import type { EventLog } from "../../core/stream/event-log/index.ts";
 import { type Session, sharedHistory } from "../store/index.ts";
 import type { ViewWindow } from "./view-window.ts";
 import { chooseLanes } from "../../core/picture/timeline/index.ts";
+import { followsLeader } from "../../core/stream/protocol/index.ts";
 
 const UUID_LENGTH = 8;
 
@@ -129,6 +130,6 @@ function replayOrder(byName: readonly string[], { steps }: Replay, fit: number):
   const members = byName.filter((uuid) => steps.some(({ cluster }) => cluster.nodes.has(uuid)));
   if (members.length <= fit) return members;
   const changes = steps.flatMap((step) => step.changes);
-  const main = new Set(changes.flatMap(({ node, status }) => (status === "follower" ? [] : node)));
+  const main = new Set(changes.flatMap(({ node, status }) => (followsLeader(status) ? [] : node)));
   return members.toSorted((a, b) => Number(main.has(b)) - Number(main.has(a)));
 }

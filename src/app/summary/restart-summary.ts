@@ -3,6 +3,7 @@ import { compareNames, plural } from "../../core/base/index.ts";
 import { namesText } from "../../core/history/detect/incidents/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
 import { DISAGREEMENT } from "../../core/stream/merge/index.ts";
+import { followsLeader } from "../../core/stream/protocol/index.ts";
 import type { AppState } from "../store/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { FRESH_MS } from "./reading-time.ts";
@@ -23,7 +24,7 @@ export function describeRestart(
 
   const restarts = findRestarts(session, now - FRESH_MS, now).filter(({ uuid }) => {
     const node = cluster.nodes.get(uuid);
-    return node?.role === "follower" && !node.isInactive;
+    return followsLeader(node?.role) && !node.isInactive;
   });
   const uuids = restarts.map(({ uuid }) => uuid);
 

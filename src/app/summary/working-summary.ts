@@ -5,6 +5,7 @@ import {
   type Situation,
   absenceClause,
 } from "../../core/stream/analysis/index.ts";
+import { followsLeader } from "../../core/stream/protocol/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
@@ -137,7 +138,7 @@ function findReturns(
 
 function gaveUpClause({ cluster, at: now }: Situation, { election }: ElectionSentence): string {
   const old = cluster.nodes.get(election.stillClaimed ?? "");
-  const isNews = old?.role === "follower" && now - (old.changedAt ?? -Infinity) < FRESH_MS;
+  const isNews = followsLeader(old?.role) && now - (old.changedAt ?? -Infinity) < FRESH_MS;
   return isNews ? text.gaveUp(shortLabel(cluster, old.uuid)) : "";
 }
 

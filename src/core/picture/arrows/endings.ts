@@ -1,5 +1,6 @@
 /** Tracks when each node's last outage, campaign or leadership ended. Their marks then leave. */
 import type { EventLog } from "../../stream/event-log/index.ts";
+import { followsLeader } from "../../stream/protocol/index.ts";
 
 export class Endings {
   /** All by the node's id in the event log. */
@@ -32,8 +33,8 @@ export class Endings {
     const isWin = before.role !== "leader" && after.role === "leader";
     if (isWin && at > note.change.at) this.#wonAt.set(node, at);
     if (before.isInactive && !after.isInactive) this.#cameBackAt.set(node, at);
-    if (before.role === "candidate" && after.role === "follower") this.#gaveUpAt.set(node, at);
-    if (isCalling(before.role) && after.role === "follower") this.#steppedBackAt.set(node, at);
+    if (before.role === "candidate" && followsLeader(after.role)) this.#gaveUpAt.set(node, at);
+    if (isCalling(before.role) && followsLeader(after.role)) this.#steppedBackAt.set(node, at);
     if (!isCalling(before.role) && isCalling(after.role)) this.#stoodAt.set(node, at);
   }
 

@@ -3,6 +3,7 @@
  * with the change of role, or after it, although they were sent before.
  */
 import type { EventLog } from "../../stream/event-log/index.ts";
+import { followsLeader } from "../../stream/protocol/index.ts";
 
 /** A heartbeat may be reported this long after its sender has stepped down. */
 const LATE_MS = 2_000;
@@ -26,7 +27,7 @@ export class LastCalls {
 
     if (after?.role === "leader") {
       this.#steppedDownAt.delete(node);
-    } else if (before?.role === "leader" && after?.role === "follower") {
+    } else if (before?.role === "leader" && followsLeader(after?.role)) {
       this.#steppedDownAt.set(node, at);
     }
   }

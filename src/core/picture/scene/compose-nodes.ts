@@ -7,6 +7,7 @@ import {
   shortNodeNames,
   statusOf,
 } from "../../stream/cluster/index.ts";
+import { hasElectionTimer } from "../../stream/protocol/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import type { Camera } from "./camera.ts";
 import { NODE_STATUSES, STATUS_STYLES, type TimerRing, timerRing } from "../theme/index.ts";
@@ -89,7 +90,7 @@ function makeRoomForTimers(nodes: SceneNodes): void {
  */
 export function timerRingOf(nodes: SceneNodes, index: number): TimerRing | undefined {
   const status = NODE_STATUSES[nodes.status[index] ?? 0] ?? "unknown";
-  if (status !== "follower" && !status.endsWith("candidate")) return undefined;
+  if (!hasElectionTimer(status)) return undefined;
   const radius = nodes.radii[index] ?? 0;
   // A candidate's diamond fits into the usual timer ring. If the node is also circled as hindered
   // or selected, the timer must be larger.

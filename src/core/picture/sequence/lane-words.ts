@@ -4,7 +4,7 @@
  */
 import { type Instant, duration, instant, formatDuration } from "../../base/index.ts";
 import { statusOf } from "../../stream/cluster/index.ts";
-import type { KnownKind } from "../../stream/protocol/index.ts";
+import { type KnownKind, followsLeader, isCampaigning } from "../../stream/protocol/index.ts";
 import { OUTCOME, RECORD, type EventLog, type RequestNote } from "../../stream/event-log/index.ts";
 import type {
   SequenceLane,
@@ -50,8 +50,8 @@ export function composeRemarks(
 
       const text = statusChangeText(segment.status, before.status, hasTerms);
       if (text === undefined || !words.addChange(lane, segment, text)) continue;
-      if (segment.status !== "candidate" && segment.status !== "pre-candidate") continue;
-      if (before.status !== "follower") continue;
+      if (!isCampaigning(segment.status)) continue;
+      if (!followsLeader(before.status)) continue;
 
       const heartbeatAt = heartbeats.before(lane.uuid, segment.since);
       const silence =

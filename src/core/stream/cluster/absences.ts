@@ -7,6 +7,7 @@
  * without them, so it `isLeftBehind`, and the cluster is known to have no leader.
  */
 import type { Instant } from "../../base/index.ts";
+import { followsLeader } from "../protocol/index.ts";
 import {
   type MemberAbsence,
   type ClusterNode,
@@ -104,7 +105,7 @@ function changeAbsences({ nodes }: CountedNodes, change: Partial<MemberAbsence>)
 function isLeaderFollowed({ nodes }: CountedNodes): boolean {
   const present = [...nodes.values()].filter((node) => isTakingPart(node) === "yes");
   const term = Math.max(...present.filter(isLeading).map(({ raft }) => raft?.term ?? Infinity));
-  return present.every(({ role, raft }) => role !== "follower" || (raft?.term ?? 0) <= term);
+  return present.every(({ role, raft }) => !followsLeader(role) || (raft?.term ?? 0) <= term);
 }
 
 /** Whether enough voters are candidates, or in a candidate's term, to rule out any leader. */

@@ -14,7 +14,7 @@ import {
   isSilentLeader,
   silentSince,
 } from "../cluster/index.ts";
-import { LATE_REPORT_MS } from "../protocol/index.ts";
+import { LATE_REPORT_MS, followsLeader } from "../protocol/index.ts";
 import {
   type Evidence,
   findLastCall,
@@ -69,7 +69,7 @@ export class Demotions {
     const { uuid, lastCallAt, demotedAt, mayRest } = this.#suspicion;
     const node = cluster.nodes.get(uuid);
     const wasHeard = (contacts.of(uuid)?.sentAt ?? -Infinity) >= demotedAt;
-    if (wasHeard || node?.role !== "follower" || node.isInactive || node.hearsay) {
+    if (wasHeard || !followsLeader(node?.role) || node.isInactive || node.hearsay) {
       this.reset();
       return undefined;
     }

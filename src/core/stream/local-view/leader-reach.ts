@@ -8,7 +8,7 @@
  * runs, c gets an entry too, with the members that it may reach. Those are its side of the
  * partition.
  */
-import { type Reach, STAGGER_MS } from "../protocol/index.ts";
+import { type Reach, STAGGER_MS, followsLeader } from "../protocol/index.ts";
 import type { LocalView } from "./local-view.ts";
 
 export interface Leader {
@@ -107,7 +107,7 @@ function hasExchanged({ peers }: LocalView, uuid: string, since: number): boolea
 /** A member that has been quiet since before the last election may have frozen, whatever its role. */
 function isSeenToRun(view: LocalView, ledSince: number, at: number): boolean {
   const { role, followed, lastActiveAt, hasSent } = view;
-  if ((role !== "follower" && !hasSent) || at - lastActiveAt < STAGGER_MS) return true;
+  if ((!followsLeader(role) && !hasSent) || at - lastActiveAt < STAGGER_MS) return true;
   return followed === undefined && lastActiveAt >= ledSince;
 }
 
@@ -156,7 +156,7 @@ function isMissed(uuid: string, leader: Leader, views: readonly LocalView[], at:
 function hasLeft(member: LocalView, leader: Leader, at: number): boolean {
   const peer = member.peers.get(leader.uuid);
   if (peer === undefined || member.followed === leader.uuid) return false;
-  const namesNoLeader = member.role === "follower" && member.followed === undefined;
+  const namesNoLeader = followsLeader(member.role) && member.followed === undefined;
   if (namesNoLeader && (!member.namesLeaders || member.hears(leader.uuid, at))) return false;
   const leftAt = peer.arrivals.hasStopped(at, STAGGER_MS) ? peer.arrivals.lastAt : peer.leftAt;
   return at - Math.max(leftAt, leader.since, member.firstAt) >= STAGGER_MS;

@@ -19,6 +19,7 @@ import {
   STAGGER_MS,
   originTraits,
   parseNodeState,
+  followsLeader,
 } from "../protocol/index.ts";
 import {
   EVIDENCE_MS,
@@ -158,7 +159,7 @@ export class LocalView {
    */
   hasLost(leader: string, at: number): boolean {
     const peer = this.peers.get(leader);
-    if (peer === undefined || this.role !== "follower") return true;
+    if (peer === undefined || !followsLeader(this.role)) return true;
     // Without regular messages, look for an outdated report. Say b follows a, times out, loses the
     // election and is a follower again, while its exporter calls a the leader throughout. Then a
     // counts as lost until one of its messages arrives too late to be part of that election.
@@ -292,7 +293,7 @@ export class LocalView {
     }
 
     this.namesLeaders ||= named !== undefined;
-    const followed = role === "follower" ? named : undefined;
+    const followed = followsLeader(role) ? named : undefined;
     const former = this.peers.get(this.followed ?? "");
     if (former !== undefined && followed !== this.followed) former.leftAt = at;
     const next = this.peers.get(followed ?? "");

@@ -11,7 +11,13 @@
  *
  * Call `update` first, then `stateOf` for each member, and `originFields` last.
  */
-import { type Origin, REVISION_MS, IN_FLIGHT_MS, CANDIDATE_PAUSE_MS } from "../protocol/index.ts";
+import {
+  type Origin,
+  REVISION_MS,
+  IN_FLIGHT_MS,
+  CANDIDATE_PAUSE_MS,
+  followsLeader,
+} from "../protocol/index.ts";
 import { LeaderReach, type Leader } from "./leader-reach.ts";
 import { EVIDENCE_MS } from "../failure-detector/index.ts";
 import { LEADER_SILENCE_MS, type LocalView } from "./local-view.ts";
@@ -329,7 +335,7 @@ function hasRegained(view: LocalView, uuid: string, after: number, at: number): 
 /** Whether a member's own stream still shows it alive. Some streams are quiet when all is well. */
 function isFresh(view: LocalView, all: readonly LocalView[], at: number): boolean {
   const { lastActiveAt, hasRegularArrivals, role } = view;
-  const timeoutMs = role === "follower" ? EVIDENCE_MS : CANDIDATE_PAUSE_MS;
+  const timeoutMs = followsLeader(role) ? EVIDENCE_MS : CANDIDATE_PAUSE_MS;
   if (role === "leader" || at - lastActiveAt < timeoutMs) return true;
   if (hasRegularArrivals) return false;
   return all.some((each) => each.role === "leader") || !isSuspected(view, all);
@@ -376,7 +382,7 @@ function namesRestartedLeader(
  */
 function isSilentFollower(follower: LocalView, others: readonly LocalView[], at: number): boolean {
   const { role, traffic } = follower;
-  return role === "follower" && traffic.hasStopped(at) && isSuspected(follower, others);
+  return followsLeader(role) && traffic.hasStopped(at) && isSuspected(follower, others);
 }
 
 /**

@@ -7,7 +7,7 @@
  * a follower names its leader. It counts only while no stream has the member's own report.
  */
 import { CLUSTER_LIMIT } from "../cluster/index.ts";
-import { type NodeReport, SKEW_MS } from "../protocol/index.ts";
+import { type NodeReport, SKEW_MS, followsLeader } from "../protocol/index.ts";
 import {
   type ExporterStream,
   isHearsayIn,
@@ -167,7 +167,7 @@ function precedesLoss(report: NodeReport | undefined, loss: NodeReport): boolean
   const term = report?.raft?.term ?? NaN;
   if (term !== loss.raft?.term || term !== loss.raft.lastLogTerm) return false;
   const role = roleOf(loss);
-  return (role === "follower" || role === "pre-candidate") && roleOf(report) === "leader";
+  return (followsLeader(role) || role === "pre-candidate") && roleOf(report) === "leader";
 }
 
 /** Whether `report` is older than `than`. Terms are compared first, and then the indexes. */

@@ -29,6 +29,7 @@ import {
   requestKindOf,
   timeoutRangeOf,
   usualKindOf,
+  followsLeader,
 } from "../protocol/index.ts";
 import { HeartbeatRecords, type LastHeartbeat } from "./heartbeat-records.ts";
 import { type DatedRecord, MemberRecords } from "./member-records.ts";
@@ -117,7 +118,7 @@ export class ElectionTimers {
       habitsOf(cluster.origin).staysCandidate &&
       statusOf(node) === "candidate" &&
       node.raft?.term === timer.term;
-    if (statusOf(node) !== "follower" && !isLeftOver) return undefined;
+    if (!followsLeader(statusOf(node)) && !isLeftOver) return undefined;
     return this.#isLastCall(timer, timer.bound.restart.caller, node, cluster, at)
       ? timer
       : undefined;
@@ -129,7 +130,7 @@ export class ElectionTimers {
     if (last === undefined || this.#reported.lastAt(node.uuid, at) !== undefined) return undefined;
 
     const expectedUntil = last.reportedAt + LONGEST_OVERDUE_MS;
-    if (statusOf(node) !== "follower" || Math.max(at, last.overdueAt) >= expectedUntil) {
+    if (!followsLeader(statusOf(node)) || Math.max(at, last.overdueAt) >= expectedUntil) {
       return undefined;
     }
     if (!this.#isLastCall(last, last.caller, node, cluster, at)) return undefined;

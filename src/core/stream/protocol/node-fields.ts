@@ -2,8 +2,13 @@
 import type { NodeReport } from "./message.ts";
 
 /** The plain fields of a node, which are stored and passed on without being interpreted. */
-export type NodeFields = Omit<NodeReport, "uuid" | "state" | "raft" | "electionTimer" | "requests">;
-export type NodeField = keyof NodeFields;
+export type NodeField = Exclude<
+  keyof NodeReport,
+  "uuid" | "state" | "raft" | "electionTimer" | "requests"
+>;
+
+/** Their values. A report leaves out a field that it lacks, while `copyNode` gives it `undefined`. */
+export type NodeFields = { readonly [Name in NodeField]?: NodeReport[Name] | undefined };
 
 /**
  * The type of each plain field. Decoding, the reducer, snapshots and the inspector all follow this

@@ -2,11 +2,7 @@
  * Reads the `state` text of a node: roles and flags joined by `|`, in any case and order.
  * Source: docs/reference/export-api.md, "How a node's state is read".
  */
-
-/** The roles of the protocol; where a text names several, the highest number wins. */
-const ROLE_PRIORITY = { follower: 1, candidate: 2, "pre-candidate": 3, leader: 4 };
-
-export type NodeRole = keyof typeof ROLE_PRIORITY;
+import { type NodeRole, ROLES } from "./roles.ts";
 
 /** The words that qualify a role, or stand in for one. */
 const NODE_FLAGS = [
@@ -69,7 +65,7 @@ export function parseNodeState(text: string): NodeState {
 }
 
 function isRole(token: string): token is NodeRole {
-  return Object.hasOwn(ROLE_PRIORITY, token);
+  return Object.hasOwn(ROLES, token);
 }
 
 function read(text: string): NodeState {
@@ -101,7 +97,7 @@ function read(text: string): NodeState {
   }
 
   if (roles.has("pre-candidate")) roles.delete("candidate");
-  let [role] = [...roles].toSorted((a, b) => ROLE_PRIORITY[b] - ROLE_PRIORITY[a]);
+  let [role] = [...roles].toSorted((a, b) => ROLES[b].priority - ROLES[a].priority);
 
   // A blank text means follower.
   if (!isInactive && !isUnknown && flagged.size + otherWords.length === 0) role ??= "follower";

@@ -7,7 +7,7 @@
  */
 import type { Instant } from "../../base/index.ts";
 import { type ClusterNode, isUnreachable } from "../cluster/index.ts";
-import { CANDIDATE_PAUSE_MS } from "../protocol/index.ts";
+import { CANDIDATE_PAUSE_MS, followsLeader } from "../protocol/index.ts";
 import type { MemberPath } from "./contacts.ts";
 
 /** A group of members, given by their indexes in the list of members. */
@@ -130,7 +130,7 @@ export function mayBeChance(
 
   return (
     terms.size < 2 &&
-    group.every((index) => members[index]?.role === "follower") &&
+    group.every((index) => followsLeader(members[index]?.role)) &&
     !group.some(callsAll)
   );
 }

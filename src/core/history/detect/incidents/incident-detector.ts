@@ -6,7 +6,7 @@ import {
   isSilentLeader,
   isUnreachable,
 } from "../../../stream/cluster/index.ts";
-import type { Origin } from "../../../stream/protocol/index.ts";
+import { type Origin, followsLeader } from "../../../stream/protocol/index.ts";
 import type { MemberRoles } from "./members.ts";
 
 /** The cluster after all changes of one instant. */
@@ -49,7 +49,7 @@ export function hasLapsed({ source }: Transfer, { changes }: ClusterUpdate): boo
     ({ before, after }) =>
       before?.uuid === source &&
       after?.role === "leader" &&
-      (before.role === "follower" || isCandidate(before)),
+      (followsLeader(before.role) || isCandidate(before)),
   );
 }
 
@@ -92,7 +92,7 @@ export const LATE_ROLE_MS = 1_000;
  * report is about to say so.
  */
 export function awaitsRole({ before, after }: ClusterChange): boolean {
-  if (before?.role !== "follower" || before.isStale || after?.role !== "unknown") return false;
+  if (!followsLeader(before?.role) || before.isStale || after?.role !== "unknown") return false;
   return after.absence === undefined && !after.isInactive && !isUnreachable(after);
 }
 

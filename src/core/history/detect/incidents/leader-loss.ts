@@ -18,6 +18,7 @@ import {
   LATE_REPORT_MS,
   REACTION_MS,
   STAGGER_MS,
+  followsLeader,
 } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
 import {
@@ -163,7 +164,7 @@ function isOvertaken(leader: string, { changes, members }: ClusterUpdate): boole
     if (before === undefined || !members.leaders.has(before.uuid)) return false;
     // A member that only comes into sight may be the older leader.
     const wasInSight = isTakingPart(before) === "yes" && !before.hearsay && !after?.isFirstSight;
-    return wasInSight && (before.role === "follower" || isCandidate(before));
+    return wasInSight && (followsLeader(before.role) || isCandidate(before));
   });
 }
 

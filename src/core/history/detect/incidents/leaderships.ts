@@ -17,7 +17,7 @@ import {
   seesOnlyMinority,
   silentSince,
 } from "../../../stream/cluster/index.ts";
-import { STAGGER_MS, originTraits } from "../../../stream/protocol/index.ts";
+import { STAGGER_MS, originTraits, followsLeader } from "../../../stream/protocol/index.ts";
 
 export interface Leadership {
   readonly uuid: string;
@@ -236,7 +236,7 @@ export class Leaderships {
   /** A silent leader that a list has demoted knows nothing of that, and wakes up beside its successor. */
   #hasThawed(uuid: string, { at, changes }: ClusterUpdate): boolean {
     const before = findNodeBefore(uuid, changes);
-    if (before?.role !== "follower" || this.#open.size === 0) return false;
+    if (!followsLeader(before?.role) || this.#open.size === 0) return false;
     if (before.isInactive) return !before.raft && this.#ended.some((each) => each.uuid === uuid);
 
     const hasJustSent = this.#heard?.uuid === uuid && at - this.#heard.at <= LATE_ROLE_MS;
@@ -339,7 +339,7 @@ export class Leaderships {
     const last = this.#ended[index];
     if (last === undefined || last.demotion === "silent") return;
 
-    const since = before.role === "follower" && !before.hearsay ? silentSince(after) : undefined;
+    const since = followsLeader(before.role) && !before.hearsay ? silentSince(after) : undefined;
     if (since !== undefined) {
       const { hadRested: _, ...rest } = last;
       this.#ended[index] = {

@@ -4,7 +4,12 @@
  */
 import type { Instant } from "../../../base/index.ts";
 import type { ClusterChange, ClusterNode } from "../../../stream/cluster/index.ts";
-import { type Origin, committedIn, habitsOf } from "../../../stream/protocol/index.ts";
+import {
+  type Origin,
+  committedIn,
+  habitsOf,
+  followsLeader,
+} from "../../../stream/protocol/index.ts";
 import { uuidOfChange } from "./incident-detector.ts";
 
 export interface Restart {
@@ -45,7 +50,7 @@ export class Restarts {
     const { term, commitIndex } = after?.raft ?? {};
     if (after === undefined || term === undefined || commitIndex !== 0) return undefined;
 
-    if (after.role !== "follower") {
+    if (!followsLeader(after.role)) {
       const isFirst = waiting?.term === term - 1 && at - waiting.at < TIMEOUT_MS;
       const hasTimedOut = isFirst && after.role === "candidate";
       return hasTimedOut ? { term: waiting.term, hasTimedOut } : undefined;

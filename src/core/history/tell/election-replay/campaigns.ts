@@ -6,6 +6,7 @@ import {
   habitsOf,
   preVoteKindOf,
   LATE_REPORT_MS,
+  followsLeader,
 } from "../../../stream/protocol/index.ts";
 import {
   type ChangeRecord,
@@ -130,7 +131,7 @@ function findOtherVotes(changes: readonly ChangeRecord[], messages: readonly Mes
   const statesVotes = changes.some(({ after }) => after?.raft?.votedFor);
   const reported = changes.filter(({ node, after }) => {
     const votedFor = after?.raft?.votedFor;
-    return votedFor ? votedFor !== node : statesVotes && after?.role === "follower";
+    return votedFor ? votedFor !== node : statesVotes && followsLeader(after?.role);
   });
 
   const granted = messages.filter(

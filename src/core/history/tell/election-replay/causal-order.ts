@@ -5,7 +5,7 @@
  */
 import { groupBy } from "../../../base/index.ts";
 import { hasSameStatus, isIsolated } from "../../../stream/cluster/index.ts";
-import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
+import { LATE_REPORT_MS, followsLeader } from "../../../stream/protocol/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
 import type { Election } from "../../explain/index.ts";
 import {
@@ -221,7 +221,7 @@ function draft(kind: StepDraft["kind"], position: number, campaign?: Campaign): 
 function isRoleChange({ before, after }: ChangeRecord): boolean {
   if (before?.isDescribed !== true || before.isStale) return false;
   if (after === undefined) return true;
-  const isFirstSight = before.role === "unknown" && !before.isInactive && after.role === "follower";
+  const isFirstSight = before.role === "unknown" && !before.isInactive && followsLeader(after.role);
   return !hasSameStatus(before, after) && !isFirstSight;
 }
 
@@ -365,7 +365,7 @@ function attachFollowers(drafts: readonly StepDraft[], changes: readonly ChangeR
   const used = new Set(drafts.flatMap((each) => each.changes));
   const followers = new Map(
     changes
-      .filter(({ after }) => after?.role === "follower" && !after.isInactive)
+      .filter(({ after }) => followsLeader(after?.role) && !after.isInactive)
       .filter(({ before, after }) => (after?.raft?.term ?? 0) > (before?.raft?.term ?? Infinity))
       .map((change) => [`${change.after?.raft?.term} ${change.node}`, change]),
   );

@@ -7,7 +7,7 @@
  * only a hollow segment in the winner's ring.
  */
 import { groupBy, plural } from "../../../base/index.ts";
-import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
+import { LATE_REPORT_MS, followsLeader } from "../../../stream/protocol/index.ts";
 import { type Beat, type Single, beatOf } from "./beats.ts";
 import type { Campaign } from "./campaigns.ts";
 import { type Phase, isAnswerTo } from "./phases.ts";
@@ -159,7 +159,7 @@ function tellWin(win: Single, { state, nameOf }: WordingContext): Beat {
   const term = cluster.nodes.get(winner)?.raft?.term;
   const nodes = new Map(cluster.nodes);
   for (const { node, after, at: reportedAt } of state.records.changes) {
-    const follows = after?.role === "follower" && !after.isInactive && after.raft?.term === term;
+    const follows = followsLeader(after?.role) && !after.isInactive && after.raft?.term === term;
     const isPrompt = reportedAt >= at && reportedAt < at + LATE_REPORT_MS;
     if (follows && isPrompt && node !== winner) nodes.set(node, after);
   }

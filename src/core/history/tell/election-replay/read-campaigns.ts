@@ -6,6 +6,7 @@ import {
   habitsOf,
   preVoteKindOf,
   LATE_REPORT_MS,
+  followsLeader,
 } from "../../../stream/protocol/index.ts";
 import { entryOf } from "../../../base/index.ts";
 import { type Campaign, findCampaigns } from "./campaigns.ts";
@@ -172,6 +173,6 @@ function isBeforeCampaign(then: ClusterNode, now: ClusterNode): boolean {
   if (now.role === "pre-candidate") return then.role !== now.role;
   const term = now.raft?.term;
   return term === undefined
-    ? then.role === "follower" || then.isInactive
+    ? followsLeader(then.role) || then.isInactive
     : (then.raft?.term ?? Infinity) < term;
 }

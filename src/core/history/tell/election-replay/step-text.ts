@@ -9,7 +9,7 @@ import {
   isFrozen,
   isSilentLeader,
 } from "../../../stream/cluster/index.ts";
-import { habitsOf, originTraits } from "../../../stream/protocol/index.ts";
+import { habitsOf, originTraits, followsLeader } from "../../../stream/protocol/index.ts";
 import {
   LOSS_TEXTS,
   type NameOfUuid,
@@ -80,7 +80,7 @@ export function describeCause({
 function describeGap({ changes }: StepDraft, { state, nameOf }: WordingContext): StepWording {
   const down = changes.filter(({ after }) => after?.isInactive).map(({ node }) => node);
   const { uuid = "" } = state.records.leader ?? {};
-  const isLost = changes.some(({ node, after }) => node === uuid && after?.role === "follower");
+  const isLost = changes.some(({ node, after }) => node === uuid && followsLeader(after?.role));
 
   const found = [
     down.length > 0 && `${listNames(down, nameOf)} ${plural(new Set(down).size, "is", "are")} down`,

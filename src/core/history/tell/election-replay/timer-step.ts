@@ -15,7 +15,7 @@ import {
   statusOf,
 } from "../../../stream/cluster/index.ts";
 import type { ElectionTimers, KnownTimer } from "../../../stream/observer/index.ts";
-import { electionKindOf, habitsOf } from "../../../stream/protocol/index.ts";
+import { electionKindOf, habitsOf, hasElectionTimer } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { ElectionReplay, ReplayStep, TimerRace } from "./replay.ts";
 
@@ -234,7 +234,5 @@ function findRace(
 }
 
 function isWaiting(node: ClusterNode): boolean {
-  return (
-    !isLearner(node) && (statusOf(node) === "follower" || statusOf(node).endsWith("candidate"))
-  );
+  return !isLearner(node) && hasElectionTimer(statusOf(node));
 }

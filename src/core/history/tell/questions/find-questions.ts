@@ -4,7 +4,7 @@
  * answer, and reads only its facts and those of its neighbours.
  */
 import type { ClusterNode } from "../../../stream/cluster/index.ts";
-import { LATE_REPORT_MS, requestKindOf } from "../../../stream/protocol/index.ts";
+import { LATE_REPORT_MS, requestKindOf, followsLeader } from "../../../stream/protocol/index.ts";
 import { type EntryId, termInRuns } from "../../../stream/replicated-log/index.ts";
 import type { Replay, ReplayStep } from "../election-replay/index.ts";
 import type { Question } from "./question.ts";
@@ -175,7 +175,7 @@ function askNewVote({ replay, index, step, before }: Place): Question | undefine
 function askHigherTerm({ replay, index, step, before }: Place): Question | undefined {
   const { uuid: leader = "", deposedBy } = (replay.type === "election" && replay.span.lost) || {};
   const ownTerm = termAsLeader(before.cluster.nodes.get(leader));
-  const isDeposed = step.cluster.nodes.get(leader)?.role === "follower";
+  const isDeposed = followsLeader(step.cluster.nodes.get(leader)?.role);
   if (!deposedBy || !isDeposed || deposedBy.term <= (ownTerm ?? Infinity)) return undefined;
 
   const { uuid: member, term } = deposedBy;

@@ -42,7 +42,7 @@ import {
   nameIn,
 } from "../../../stream/replicated-log/index.ts";
 import type { Split } from "../../../stream/splits/index.ts";
-import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
+import { LATE_REPORT_MS, followsLeader } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { ReplayStep, WriteReplay } from "../election-replay/index.ts";
 import { type WonElection, withElections } from "./write-elections.ts";
@@ -282,9 +282,13 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
     for (const { member } of accepting) {
       const next = changes.findLast(
         (change) =>
-          change.at > at && change.after?.uuid === member && change.after.role === "follower",
+          change.at > at && change.after?.uuid === member && followsLeader(change.after.role),
       );
-      if (next?.after && next.at <= at + LATE_REPORT_MS && nodes.get(member)?.role !== "follower") {
+      if (
+        next?.after &&
+        next.at <= at + LATE_REPORT_MS &&
+        !followsLeader(nodes.get(member)?.role)
+      ) {
         nodes.set(member, next.after);
       }
     }
@@ -292,8 +296,8 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
     // A winner's voters report its term a moment after the win. The entry's own leader learns of
     // that term in a step of its own.
     for (const { before, after, at: reportedAt } of untold) {
-      if (after?.role !== "follower" || after.uuid === leader || wonTerm === undefined) continue;
-      const joins = before?.role !== "follower" || before.raft?.term !== wonTerm;
+      if (!followsLeader(after?.role) || after.uuid === leader || wonTerm === undefined) continue;
+      const joins = !followsLeader(before?.role) || before.raft?.term !== wonTerm;
       if (joins && after.raft?.term === wonTerm && reportedAt <= at + LATE_REPORT_MS) {
         nodes.set(after.uuid, after);
       }

@@ -10,6 +10,7 @@ import {
   isReplyTo,
   knownKindOf,
   requestKindOf,
+  followsLeader,
 } from "../../../stream/protocol/index.ts";
 import {
   FAILURE_LOOKBACK,
@@ -416,7 +417,7 @@ function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
 
   let text =
     statusChangeText(status, was, !after.isUnheard) ??
-    (status === "follower" ? "follows" : statusText(status));
+    (followsLeader(status) ? "follows" : statusText(status));
   if (term !== undefined) text = `${status === "leader" ? "leads" : "candidate,"} term ${term}`;
 
   // After a lost connection we don't know when the status changed, so say “now …” instead of naming
