@@ -1,4 +1,5 @@
 /** An election can be read while it happens, and a request's sentence stays until there is one. */
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { FIVE, UUIDS, nodechange } from "../support/wire.ts";
@@ -93,6 +94,6 @@ test("a request's sentence stays until another member leads", async ({ raftglass
   await expect(raftglass.health).toContainText(/No leader for 4\d/);
   await expect(raftglass.summary).toContainText("The write x = 7 got no answer.");
   exporter.send(role(NEW, "candidate", 2), vote(FIRST), vote(SECOND), role(NEW, "leader", 2));
-  await expect(raftglass.summary).toContainText("node-2 was elected");
+  await expect(raftglass.summary).toContainText(toldWin("node-2"));
   await expect(raftglass.summary).not.toContainText("x = 7");
 });

@@ -1,6 +1,7 @@
 /** An election of a few milliseconds is drawn cause before effect, while the truth waits for nothing. */
 import type { Page } from "@playwright/test";
 import { shareText } from "../../src/app/share/export.text.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { EmbeddingPage, pageServer } from "../support/embedding-page.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
@@ -83,7 +84,7 @@ test.describe("live", () => {
     await expect(raftglass.summary).toContainText("node-2 is asking for votes");
     await clock.pass(150);
     await expect.poll(winner(page)).toBe("leader, 4 of 5 votes");
-    await expect(raftglass.summary).toContainText("node-2 was elected");
+    await expect(raftglass.summary).toContainText(toldWin("node-2"));
   });
 
   test("a saved image has the true moment", async ({ page }) => {
@@ -109,7 +110,7 @@ test.describe("live", () => {
     await expect.poll(winner(page)).toBe("candidate, 1 of 5 votes");
     await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
     await expect.poll(winner(page)).toBe("leader, 4 of 5 votes");
-    await expect(raftglass.summary).toContainText("node-2 was elected");
+    await expect(raftglass.summary).toContainText(toldWin("node-2"));
   });
 });
 

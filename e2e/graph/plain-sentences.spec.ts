@@ -1,4 +1,5 @@
 /** The sentence and the picture follow members and votes of an exporter without extensions. */
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { event, node, nodechange, state } from "../support/wire.ts";
@@ -68,5 +69,5 @@ test("a vote has short sentences of one size, and a retry loses no vote", async 
 
   exporter.send(say(4, 2, "vote-granted"), become(2, "leader"));
   await expect.poll(plates).toContain("3 of 5 votes");
-  await expectSentence(/^node-2 was elected/);
+  await expectSentence(pattern`^${winSource("node-2")}`);
 });

@@ -1,5 +1,6 @@
 /** The ring of votes, read from the canvas's pixels and from its text for screen readers. */
 import type { Page } from "@playwright/test";
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 import { Elections, uuidOf } from "../support/elections.ts";
 import { expect, test } from "../support/fixtures.ts";
 import type { Raftglass } from "../support/raftglass.ts";
@@ -169,7 +170,7 @@ test.describe("on a projector", () => {
     const size = await sentence.evaluate((element) => getComputedStyle(element).fontSize);
     exporter.send(...votes.grant(4, 2), ...votes.grant(5, 2), votes.become(2, "leader"));
     exporter.send(...votes.wait());
-    await expect(sentence).toHaveText(/^node-2 was elected.*tolerates no more failures/);
+    await expect(sentence).toHaveText(pattern`^${winSource("node-2")}.*tolerates no more failures`);
     await expect(raftglass.summary.getByRole("button", { name: /slow motion/i })).toBeVisible();
     await expect(sentence).toHaveCSS("font-size", size);
   });

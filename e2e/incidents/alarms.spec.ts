@@ -7,6 +7,7 @@ import { alarmsText } from "../../src/app/incidents/alarms/alarms.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 import { later } from "../support/page-clock.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
@@ -55,7 +56,9 @@ test("no leader: the header says so, why, and how it began", async ({
   await expect(raftglass.badge).toHaveText("live");
   await expect(raftglass.health).toContainText(/No leader for \d+ s/);
   exporter.send(leads);
-  await expect(raftglass.summary).toContainText(/node-2 was elected .*, after node-1 stepped down/);
+  await expect(raftglass.summary).toContainText(
+    pattern`${winSource("node-2")} .*, after node-1 stepped down`,
+  );
   expect(await raftglass.health.textContent()).not.toContain("No leader");
   await expect(jump(page)).toHaveCount(0);
 

@@ -3,6 +3,7 @@ import type { Locator, Page } from "@playwright/test";
 import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { node, nodechange } from "../support/wire.ts";
@@ -37,7 +38,7 @@ test("a card is rendered again when what it shows changes, and only then", async
   const failOver = async (from: number): Promise<void> => {
     exporter.send(later(2_000), change(from, "inactive"), later(500), change(from + 1, "leader"));
     exporter.send(later(100), change(from, "follower"), later(2_000));
-    await expect(cards(page).first()).toContainText(`node-${from + 1} was elected`);
+    await expect(cards(page).first()).toContainText(toldWin(`node-${from + 1}`));
   };
 
   const expectAsNew = async (): Promise<void> => {

@@ -10,6 +10,7 @@ import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
 import { eventsText } from "../../src/app/panels/events/events.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { timeText } from "../../src/app/timeline/time.text.ts";
+import { toldHandover, toldStep, toldWin } from "../../tests/support/core/wins.ts";
 
 const cardList = (page: Page): Locator => page.getByRole("list", { name: incidentsText.list });
 const titles = (page: Page): Locator => cardList(page).getByRole("heading");
@@ -64,10 +65,10 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   await expect(steps(page).nth(1)).toContainText("node-3 starts an election");
   await expect(raftglass.health).toContainText("4 nodes are asking for votes");
   exporter.send(...captured(24_000, 29_000));
-  await expect(steps(page).last()).toContainText("node-3 becomes leader");
+  await expect(steps(page).last()).toContainText(toldStep("node-3", { shownBy: "change" }));
   await expect(titles(page).first()).toHaveText("No leader for 8.2 s");
-  await expect(cardList(page)).toContainText("node-3 won after at least 2 rounds.");
-  await expect(raftglass.announced).toContainText("node-3 became leader");
+  await expect(cardList(page)).toContainText(`${toldWin("node-3", { rounds: 2 })}.`);
+  await expect(raftglass.announced).toContainText(toldWin("node-3", { shownBy: "change" }));
 
   await page.getByRole("button", { name: incidentsText.replay, exact: true }).click();
   await expect(page.getByRole("button", { name: timeText.goLive })).toBeVisible();
@@ -85,7 +86,9 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   await page
     .getByRole("combobox", { name: eventsText.filters.kind })
     .selectOption({ label: eventsText.filters.changesOnly });
-  await expect(raftglass.sentences.filter({ hasText: "node-3 became leader" })).toBeVisible();
+  await expect(
+    raftglass.sentences.filter({ hasText: toldWin("node-3", { shownBy: "change" }) }),
+  ).toBeVisible();
   await page.getByRole("button", { name: eventsText.showAll, exact: true }).click();
   await expect(page.getByRole("button", { name: eventsText.pause })).toBeVisible();
 
@@ -95,8 +98,8 @@ test("a failover is shown while it lasts, replayed, and read message by message 
     exporter.send(...captured(29_000, 75_000));
 
     for (const sentence of [
-      "node-3 went down while it was leader. node-4 won after at least 2 rounds.",
-      "node-4 went down while it was leader. node-3 won after at least 2 rounds.",
+      `node-3 went down while it was leader. ${toldWin("node-4", { rounds: 2 })}.`,
+      `node-4 went down while it was leader. ${toldWin("node-3", { rounds: 2 })}.`,
     ]) {
       await expect(cardList(page)).toContainText(sentence);
     }
@@ -142,7 +145,7 @@ test("keys walk through the cards, and the focus stays when one opens or closes"
   await expect(raftglass.health).toContainText("No leader");
   exporter.send(later(100), nodechange("update", node(2, "leader")), later(200));
   await expect(titles(page)).toHaveText(["Lead handed over"]);
-  await expect(cardList(page)).toContainText("node-1 handed the lead to node-2.");
+  await expect(cardList(page)).toContainText(`${toldHandover("node-1", "node-2")}.`);
 
   // A handover is no problem.
   await expect(page.getByText(/^No problems since /)).toBeVisible();
@@ -154,7 +157,7 @@ test("keys walk through the cards, and the focus stays when one opens or closes"
   exporter.send(later(500), nodechange("update", node(3, "leader")), later(200));
   await expect(titles(page)).toHaveText([/^No leader for \S+ m?s$/, "Lead handed over"]);
   await expect(cardList(page)).toContainText(
-    "node-2 went down while it was leader. node-3 was elected.",
+    `node-2 went down while it was leader. ${toldWin("node-3")}.`,
   );
 
   const buttons = titles(page).getByRole("button");

@@ -14,6 +14,7 @@ import { groupsText } from "../../src/diagnosis/app/groups/groups.text.ts";
 import { timelineText } from "../../src/app/timeline/time.text.ts";
 import { logsText } from "../../src/diagnosis/app/logs.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
+import { toldStep } from "../../tests/support/core/wins.ts";
 
 const LOGS = fileURLToPath(new URL("../../tests/fixtures/logs/", import.meta.url));
 
@@ -27,7 +28,7 @@ test("an arrow of the sequence and a step of an incident open their log lines", 
   const cards = page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
   await cards.first().getByRole("button").first().click();
   const steps = page.getByRole("list", { name: incidentsText.steps }).getByRole("listitem");
-  const elected = steps.filter({ hasText: "etcd-b becomes leader" });
+  const elected = steps.filter({ hasText: toldStep("etcd-b", { shownBy: "change" }) });
   await elected.getByRole("button", { name: "+", exact: false }).click();
   const line = page.getByRole("region", { name: logsText.around }).locator("[aria-current=true]");
   await expect(line).toContainText("became leader at term 3");
@@ -184,10 +185,10 @@ test("an election without a known cause shows the warnings, and the report has t
     `${JSON.stringify({ level, ts: `2026-01-05T10:00:${second}.000Z`, msg })}\n`;
 
   const log = [
-    line(10, "info", "a1000000000000a1 became leader at term 2"),
+    line(10, "info", `a1000000000000a1 became leader at term 2`),
     line(20, "warn", "accept4: too many open files"),
     line(21, "info", "a1000000000000a1 became follower at term 3"),
-    line(22, "info", "a1000000000000a1 became leader at term 4"),
+    line(22, "info", `a1000000000000a1 became leader at term 4`),
   ];
 
   const file = { name: "a.log", mimeType: "text/plain", buffer: Buffer.from(log.join("")) };
@@ -318,7 +319,7 @@ test("of warnings alone the page claims as little as the terminal", async ({ pag
 
 test("later lines are offered until the log's end", async ({ page, plain }) => {
   const lines = [
-    "I | raft: a100000000a1 became leader at term 2",
+    `I | raft: a100000000a1 became leader at term 2`,
     ...Array<string>(60).fill("I | x"),
   ];
   const buffer = Buffer.from(lines.map((line) => `2026-01-05 10:00:00.000000 ${line}\n`).join(""));

@@ -5,6 +5,7 @@ import { fact } from "../support/find.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { inspectorText } from "../../src/app/panels/inspector/inspector.text.ts";
 import { eventsText } from "../../src/app/panels/events/events.text.ts";
+import { anyWin } from "../../tests/support/core/wins.ts";
 
 const RIGHT_TO_LEFT = "\u202e";
 const ZERO_WIDTH = "\u200b";
@@ -74,7 +75,7 @@ test("a name written from right to left turns no sentence round", async ({
   await raftglass.show(exporter.address, 3);
   exporter.send(nodechange("update", { ...node(1, "leader"), commonName: name }));
   await raftglass.tab(pageText.panels.titles.events);
-  const sentences = raftglass.sentences.filter({ hasText: "became leader" });
+  const sentences = raftglass.sentences.filter({ hasText: anyWin({ shownBy: "change" }) });
   for (const sentence of [sentences, raftglass.health.locator("bdi").first()]) {
     await expect(sentence).toContainText(`${name} `);
     const [first, rest] = await sentence.evaluate((element, length) => {

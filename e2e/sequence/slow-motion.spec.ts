@@ -4,6 +4,7 @@ import { shareText } from "../../src/app/share/export.text.ts";
 import { slowMotionText as text } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { mergeRun } from "../../tests/support/pfsd-runs.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { toldStep, toldWin } from "../../tests/support/core/wins.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
@@ -85,7 +86,7 @@ test("the latest messages leave during slow motion, and return after it", async 
     nodechange("update", { uuid: second, state: "leader" }),
   );
 
-  await expect(pane).toContainText("node-2 became leader");
+  await expect(pane).toContainText(toldWin("node-2", { shownBy: "change" }));
 
   await button(page, text.watch).click();
   await expect(sentenceOf(page)).toBeVisible();
@@ -93,7 +94,7 @@ test("the latest messages leave during slow motion, and return after it", async 
   await expect(button(page, "Latest")).toHaveCount(0);
 
   await button(page, text.backToLive).click();
-  await expect(pane).toContainText("node-2 became leader");
+  await expect(pane).toContainText(toldWin("node-2", { shownBy: "change" }));
 });
 
 test("the start page plays a real election to its winner", async ({ plain }) => {
@@ -106,7 +107,7 @@ test("the start page plays a real election to its winner", async ({ plain }) => 
   expect(await axeFinds(page)).toEqual([]);
   await page.keyboard.press("Space");
   await expect(button(page, text.again)).toBeVisible();
-  await expect(sentenceOf(page)).toContainText("host-2 leads term 3.");
+  await expect(sentenceOf(page)).toContainText(`${toldStep("host-2", { term: 3 })}.`);
   await page.keyboard.press("Escape");
   await expect(sentenceOf(page)).toHaveCount(0);
 });
@@ -128,7 +129,7 @@ test("a lost write opens from a link, the sentence and the log, and can be share
   await page.route("**/split.ndjson", (route) => route.fulfill({ body }));
   await page.emulateMedia({ reducedMotion: "reduce" });
   await plain.visit("?recording=split.ndjson&write=47-3&step=4");
-  await expect(sentenceOf(page)).toContainText("host-2 wins term 5 without it.");
+  await expect(sentenceOf(page)).toContainText(`${toldStep("host-2", { term: 5 })} without it.`);
   await expect(plain.health).toContainText("Replay at ");
   await expect(plain.health).not.toContainText("tolerates");
   expect(await axeFinds(page)).toEqual([]);

@@ -4,6 +4,7 @@ import type { Page } from "@playwright/test";
 import { shareText } from "../../src/app/share/export.text.ts";
 import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { summaryText } from "../../src/app/summary/summary.text.ts";
+import { pattern, toldWin, winSource } from "../../tests/support/core/wins.ts";
 import { Elections, uuidOf } from "../support/elections.ts";
 import type { Exporter } from "../support/exporter.ts";
 import { playButton } from "../support/find.ts";
@@ -15,7 +16,7 @@ import { event, nodechange } from "../support/wire.ts";
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
-const TOLD = /^node-2 was elected at [\d:]+, after node-1 went down\.$/;
+const TOLD = pattern`^${winSource("node-2")} at [\d:]+, after node-1 went down\.$`;
 const sentenceOf = (page: Page) => page.locator(".summary-text");
 const watchButton = (page: Page) =>
   page.locator(".summary").getByRole("button", { name: slowMotionText.watch, exact: true });
@@ -37,7 +38,7 @@ async function watchElection(raftglass: Raftglass, exporter: Exporter, hasExtens
   exporter.send(...elections.stand(2), elections.refuse(5, 2));
   exporter.send(...elections.grant(3, 2), ...elections.grant(4, 2));
   exporter.send(elections.become(2, "leader"), ...beats(2, 20));
-  await expect(sentenceOf(raftglass.page)).toContainText("node-2 was elected under a minute ago");
+  await expect(sentenceOf(raftglass.page)).toContainText(`${toldWin("node-2")} under a minute ago`);
 }
 
 async function copiedLink(page: Page): Promise<string> {
@@ -127,7 +128,7 @@ test("an election opens on itself, although it ended a longer outage right after
     ...Array.from({ length: 20 }, () => elections.wait()).flat(),
   );
   exporter.send(elections.become(1, "follower"), ...elect(4, [1, 5]), ...beats(4, 4));
-  await expect(sentenceOf(page)).toContainText("node-4 was elected");
+  await expect(sentenceOf(page)).toContainText(toldWin("node-4"));
 
   const { titles } = shareText.timeRange;
   await (await share(page)).getByRole("button", { name: titles.election }).click();
@@ -135,7 +136,7 @@ test("an election opens on itself, although it ended a longer outage right after
   const { download } = await saved(page, "replay");
 
   for (const opened of [another, await replayed(context, download)]) {
-    await expect(sentenceOf(opened.page)).toContainText("node-4 was elected");
+    await expect(sentenceOf(opened.page)).toContainText(toldWin("node-4"));
     expect(await opened.isPaused()).toBe(true);
     await playButton(opened.page).press("Home");
     await expect(opened.health).toContainText("node-3 leads");
@@ -171,7 +172,7 @@ test("an election can be shared after its messages have left the recent ones", a
   await watchElection(raftglass, exporter, false);
   const large = nodechange("update", { uuid: uuidOf(5) }) + " ".repeat(100_000);
   exporter.send(...Array.from({ length: 50 }, () => large), ...beats(2, 60));
-  await expect(sentenceOf(page)).toContainText("node-2 was elected 1 min ago");
+  await expect(sentenceOf(page)).toContainText(`${toldWin("node-2")} 1 min ago`);
 
   await another.page.goto(await copiedLink(page));
   await expect(sentenceOf(another.page)).toHaveText(TOLD, { useInnerText: true });

@@ -11,6 +11,7 @@ import { pageText } from "../../src/app/ui/page.text.ts";
 import { inspectorText } from "../../src/app/panels/inspector/inspector.text.ts";
 import { eventsText } from "../../src/app/panels/events/events.text.ts";
 import { helpText } from "../../src/app/help/help.text.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 
@@ -158,6 +159,6 @@ test("goes through the table, the tabs, the filters and the dialogs", async ({
     await expect(raftglass.announced).not.toContainText("candidate");
     exporter.send(nodechange("update", { uuid: FIRST, state: "inactive" }));
     exporter.send(nodechange("update", { uuid: SECOND, state: "leader" }));
-    await expect(raftglass.announced).toContainText("node-2 became leader");
+    await expect(raftglass.announced).toContainText(toldWin("node-2", { shownBy: "change" }));
   });
 });

@@ -1,6 +1,7 @@
 /** The live view as a first visit finds it: the graph has the screen, and the rest unfolds. */
 import type { Page } from "@playwright/test";
 import { demoText } from "../../src/app/demo/demo.text.ts";
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
@@ -29,7 +30,9 @@ test("the graph keeps its room until a problem lasts", async ({
 
   const election = [node(1, "inactive"), node(2, "candidate"), node(2, "leader")];
   exporter.send(...election.map((changed) => nodechange("update", changed)));
-  await expect(raftglass.summary).toContainText(/node-2 was elected .*, after node-1 went down/);
+  await expect(raftglass.summary).toContainText(
+    pattern`${winSource("node-2")} .*, after node-1 went down`,
+  );
   await expect(incidents).toHaveText("Incidents 1");
   expect(await raftglass.graph.boundingBox()).toEqual(box);
 

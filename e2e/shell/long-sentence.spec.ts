@@ -1,6 +1,7 @@
 /** A sentence that is too long for its row keeps its size, and leaves the rest to a card. */
 import { headerText } from "../../src/app/header/header.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { node, nodechange } from "../support/wire.ts";
@@ -59,7 +60,7 @@ for (const { width, height, mode } of WINDOWS) {
     exporter.send(later(1_000), become(1, "inactive"), become(2, "candidate"));
     exporter.send(later(1_000), become(2, "leader"));
     await expect(sentence).toHaveText(
-      /^johannes.* was elected.*\. See the warning under Incidents\.$/,
+      pattern`^${winSource("johannes.*")}.*\. See the warning under Incidents\.$`,
     );
     expect(await measures()).toEqual({ ...before, isCutOff: false });
 

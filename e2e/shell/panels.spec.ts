@@ -17,6 +17,7 @@ import { pageText } from "../../src/app/ui/page.text.ts";
 import { eventsText } from "../../src/app/panels/events/events.text.ts";
 import { protocolText } from "../../src/app/panels/protocol/protocol.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
 
@@ -117,7 +118,7 @@ test("the feed: newest first, filtered by kind and node, and it can be paused", 
     await expect(raftglass.sentences.first()).toHaveText("node-5 left the cluster");
     await expect(raftglass.sentences.nth(1)).toHaveText("node-6 joined the cluster as follower");
     await expect(raftglass.sentences.nth(2)).toHaveText(
-      /^node-3 became leader, [\d.]+ m?s after node-1 went down$/,
+      pattern`^${winSource("node-3", { shownBy: "change" })}, [\d.]+ m?s after node-1 went down$`,
     );
   });
 });

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
+import { anyWin } from "../../tests/support/core/wins.ts";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { DemoStage, ELECTION } from "../support/demo-stage.ts";
@@ -141,7 +142,7 @@ test("the demo", async ({ page }) => {
   const demo = new DemoStage(page, command.page);
   await demo.open();
   await demo.press("Crash the leader");
-  await expect(demo.sentence).toContainText("was elected", ELECTION);
+  await expect(demo.sentence).toContainText(anyWin(), ELECTION);
   await expectLiveAndSlow(demo.raftglass);
   await command.stop();
 });

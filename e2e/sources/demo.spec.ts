@@ -12,6 +12,7 @@ import { headerText } from "../../src/app/header/header.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { eventsText } from "../../src/app/panels/events/events.text.ts";
 import { lessonListText } from "../../src/classroom/app/lessons/lessons.text.ts";
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 
 /** Few nodes, so that a slow page keeps up; the first leader fails after some seconds. */
 const QUICKLY = ["--speed", "3", "--nodes", "3"];
@@ -33,7 +34,9 @@ test("`npm start` shows a simulation whose leader fails, and the lessons", async
     0,
   );
   await expect(
-    raftglass.sentences.filter({ hasText: /became leader, .* after node-\d went down/ }),
+    raftglass.sentences.filter({
+      hasText: pattern`${winSource(".+", { shownBy: "change" })}, .* after node-\d went down`,
+    }),
   ).not.toHaveCount(0);
 
   await page.getByRole("button", { name: "Learn Raft" }).click();

@@ -8,6 +8,7 @@ import { instant } from "../../src/core/base/index.ts";
 import { ExporterStream } from "../../src/core/stream/merge/exporter-stream.ts";
 import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
 import { readHost } from "../../tests/support/pfsd-runs.ts";
+import { toldOthersElected } from "../../tests/support/core/wins.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
 import { health } from "../support/find.ts";
@@ -62,7 +63,7 @@ test("a page that stalls at a win and at a healing tells both at their true time
       "Writes were lost",
       /^Two leaders for (18|19|20)\.\d\ss$/,
     ]);
-    await expect(cards.last()).toContainText("The others elected host-2.");
+    await expect(cards.last()).toContainText(toldOthersElected("host-2"));
   } finally {
     await command.stop();
     await Promise.all(hosts.map(({ exporter }) => exporter.kill()));

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "@playwright/test";
 import { DELAY_TICK_MS } from "../../src/core/base/index.ts";
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
 import { FIVE, event, heartbeats, node, nodechange } from "../support/wire.ts";
@@ -90,7 +91,7 @@ test("a page whose scripts were paused gives bounds for what it missed", async (
     await expect(card.getByRole("heading")).not.toContainText(" for ");
     await page.getByRole("tab", { name: "Messages" }).click();
     await expect(page.getByRole("tabpanel")).toContainText(
-      "became leader (at this time or earlier)",
+      pattern`${winSource(".+", { shownBy: "change" })} \(at this time or earlier\)`,
     );
 
     // Opening the card goes back to just before it, which is in the gap.

@@ -3,9 +3,10 @@ import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { runCommand } from "../../tests/support/server/run-command.ts";
+import { pattern, winSource } from "../../tests/support/core/wins.ts";
 
 /** Each of its leaders was killed, frozen or cut off, or deposed by a member that came back. */
-const NO_CHURN = /^Healthy(?!.*leader change).* won in term 28/;
+const NO_CHURN = pattern`^Healthy(?!.*leader change)${winSource(".*", { term: 28 })}`;
 
 it.each([
   ["unknown-state-word", undefined, /^node-1 claims to lead, but no majority is known/],
@@ -19,7 +20,7 @@ it.each([
   ["pfsd-seven-leaders-host-3", undefined, NO_CHURN],
   ["pfsd-seven-leaders-listen", undefined, NO_CHURN],
   ["pfsd-deposed", undefined, /08:17:55\S+ host-5, the leader, was deposed: host-1 answered/],
-  ["hashicorp-late-vote", undefined, /n3 won in term 4, with the votes of n1\./],
+  ["hashicorp-late-vote", undefined, pattern`${winSource("n3", { term: 4, voters: ["n1"] })}\.`],
   ["removed-leader", undefined, /node-1 left the cluster while it was leader/],
   [
     "three-crashes",

@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
 import { runCommand, unwrapped } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
+import { ANY_NUMBER, pattern, winSource } from "../../tests/support/core/wins.ts";
 
 const outage = (name: string): string =>
   fileURLToPath(new URL(`../../tests/fixtures/logs/outages/${name}`, import.meta.url));
@@ -92,7 +93,10 @@ it.each([
   ["consul-peers-gone-no-term", "192.0.2.21:8300 tried to get elected 4 times"],
   ["empty-data-folder-a", "m2 restarted 4 times, until 02:06:00."],
   ["peer-certificate-a", "m1 was shut down, and started again at 02:06:49."],
-  ["peers-json-nomad-a", /elected 8 times.*s1 restarted.*forced to form.*02:05:18.\d+ s1 won/],
+  [
+    "peers-json-nomad-a",
+    pattern`elected 8 times.*s1 restarted.*forced to form.*02:05:18.\d+ ${winSource("s1", { term: ANY_NUMBER })}`,
+  ],
 ])("%s: %s", async (name, words) => {
   expect(unwrapped(await printed(outage(name)))).toMatch(words);
 });
@@ -106,7 +110,7 @@ it("churn is one paragraph, and --json keeps its elections", async () => {
 
   const history = /History: (.*) Leaders:/.exec(unwrapped((await piped(log.join(""))).out))?.[1];
   expect(history).toMatch(
-    /won in term 2\. No earlier [^.]*\. 10:00:20.000 4 elections with a winner, until 10:01:20\. \w+ won 2 times and/,
+    pattern`${winSource(".+", { term: 2 })}\. No earlier [^.]*\. 10:00:20.000 4 elections with a winner, until 10:01:20\. \w+ won 2 times and`,
   );
 
   expect(JSON.parse((await piped(log.join(""), "--json")).out)).toHaveProperty(

@@ -12,6 +12,7 @@ import { runCommand, startCommand, unwrapped } from "../../tests/support/server/
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { keepAlive } from "../../tests/support/core/messages.ts";
 import { encode } from "../../src/core/stream/protocol/index.ts";
+import { toldHandover, toldWin } from "../../tests/support/core/wins.ts";
 
 const ETCD = fileURLToPath(new URL("../../tests/fixtures/logs/etcd-3.5-json", import.meta.url));
 const HEADER = `{"format":"raftglass-recording","version":1,"start":${Date.UTC(2026, 0, 5, 10)}}\n`;
@@ -38,7 +39,7 @@ const CRASH = [
 ];
 const DEGRADED =
   "b leads, but a is down. With 2 of 3 voters, the cluster tolerates no more failures.";
-const REASON = "a went down while it was leader. b asked for votes and was elected.";
+const REASON = "a went down while it was leader.";
 
 /** One a second. A text is a change of the connection. */
 function linesOf(messages: readonly (object | string)[]): string {
@@ -176,7 +177,7 @@ describe("a recording", () => {
       "",
       "History:",
       `  0.100 s  ${REASON}`,
-      "           b won in term 2, with the votes of c.",
+      `           ${toldWin("b", { term: 2, voters: ["c"] })}.`,
       "",
       "Leaders:",
       "  a, term 1: 0.000 s or earlier to 0.100 s",
@@ -208,7 +209,7 @@ describe("a recording", () => {
   const down = node("a", "inactive", 1);
   const next = node("b", "leader", 2);
   const third = node("c", "follower", 2);
-  const BETWEEN_POLLS = "proven: a went down while it was leader. b was elected.";
+  const BETWEEN_POLLS = `proven: ${REASON}`;
 
   it.each([
     ["a leader that comes back", [change("a", "inactive", 1), change("a", "leader", 1)], []],
@@ -217,12 +218,12 @@ describe("a recording", () => {
     [
       "a new term of the same leader",
       [change("a", "leader", 2)],
-      ["unknown: a became leader. The cause is unknown."],
+      ["unknown: The cause is unknown."],
     ],
     [
       "a transfer",
       [event("a", "b", "timeout-now"), change("b", "leader", 2), change("a", "follower", 2)],
-      ["proven: a handed the lead to b."],
+      [`proven: ${toldHandover("a", "b")}.`],
     ],
     [
       "an election without a winner",
@@ -312,7 +313,7 @@ describe("an exporter", () => {
       "-o",
       file,
     ]);
-    expect(out).toContain("b won in term 2, with the votes of c.");
+    expect(out).toContain(`${toldWin("b", { term: 2, voters: ["c"] })}.`);
     expect((await runCommand(["history", file])).out).toBe(out);
   });
 

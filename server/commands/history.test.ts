@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { runCommand } from "../../tests/support/server/run-command.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 
 const SAMPLES = fileURLToPath(new URL("../../tests/fixtures/logs/", import.meta.url));
 
@@ -265,4 +266,15 @@ it("lets Ctrl-C end it once the logs are read", async () => {
   const io = { stopAtOnce: () => steps.push("signals"), out: () => steps.push("answer") };
   await runCommand(["history", join(SAMPLES, "consul")], io);
   expect([...new Set(steps)]).toEqual(["signals", "answer"]);
+});
+
+it.each([
+  ["election", "etcd-b", { term: 3, voters: ["etcd-c"] }],
+  ["lab-test.ndjson.gz", "S2", { term: 1, voters: ["S0"] }],
+])("tells a win in samples/%s once, with the other voters", async (name, winner, facts) => {
+  const { out } = await runCommand(["history", `samples/${name}`]);
+  const lines = out.slice(out.indexOf("History:"), out.indexOf("Leaders:")).split("\n");
+  expect(lines.filter((line) => line.includes(`${winner} `))).toEqual([
+    expect.stringContaining(`${toldWin(winner, facts)}.`),
+  ]);
 });

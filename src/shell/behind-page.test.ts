@@ -18,6 +18,7 @@ import {
 } from "../core/stream/recording/index.ts";
 import { shareRecording } from "../core/stream/sharing/index.ts";
 import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { cardSentence } from "../app/incidents/cards/incident-cards.ts";
 import { incidentExportOf } from "../app/share/session-report.ts";
 import { sessionHistory } from "../app/store/index.ts";
@@ -218,7 +219,7 @@ it("exports a stall as a gap, and no length for the outage in it", () => {
   expect(rows).toContain("gap,20000,52006,32006");
   expect(rows).toContain("leaderless,52002,52006,");
   expect(lines.find((line) => line.startsWith("leaderless"))).toContain(
-    "b started an election; b won in the first round that was seen. This was heard after 32 s without data",
+    `b started an election; ${toldWin("b")}. This was heard after 32 s without data`,
   );
 
   expect(figures.watched).toBeCloseTo(28_000);

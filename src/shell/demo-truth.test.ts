@@ -1,6 +1,7 @@
 /** What the page says of the demo, held against the simulator's world. */
 import { expect, it } from "vitest";
 import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
+import { anyWin } from "../../tests/support/core/wins.ts";
 import { requireValue } from "../core/base/index.ts";
 import { isCut, leaderOf } from "../classroom/core/simulation/index.ts";
 import { summarize } from "../app/summary/summarize.ts";
@@ -31,7 +32,7 @@ it.each([
     const line = { ...buildStatusLine(state(), now, connection), alarm: undefined };
     const { lead, rest } = summarize(state(), now, line, connection);
     const hold = (isTrue: boolean) => isTrue || wrong.push(`${second} s: ${lead} ${rest}`);
-    hold(line.pill === "Live" && !line.isUnconfirmed && !lead.includes("reported as leader"));
+    hold(line.pill === "Live" && !line.isUnconfirmed && !anyWin({ shownBy: "sight" }).test(lead));
 
     for (const { members } of splitInView(state())?.sides ?? []) {
       const side = members.flatMap((uuid) =>
@@ -63,7 +64,7 @@ it.each([
       hold(length > nodes / 2 && length < nodes);
     }
 
-    if (lead.includes("was elected")) {
+    if (anyWin().test(lead)) {
       seen.elections += 1;
       hold([leaderBefore, leaderOf(world())?.id].includes(numbersIn(lead)[0] ?? 0));
     }

@@ -104,7 +104,7 @@ describe.each([true, false])("if the peers have no state (with events: %s)", (ha
 
   it("it has an election if the exporter only leaves out blanks", () => {
     expect(electionsAfter("current")).toEqual([
-      expect.stringMatching(/stepped down\..* b was elected\.$/),
+      expect.stringMatching(/^b: .*stepped down\. The cause is unknown\.$/),
     ]);
   });
 });

@@ -1,6 +1,7 @@
 /** Holds the page against recordings of exporters, also in the middle of each trouble. */
 import { expect, it } from "vitest";
 import { watchRun } from "../../tests/support/app/exporter-runs.ts";
+import { ANY_NUMBER, pattern, toldWin, winSource } from "../../tests/support/core/wins.ts";
 import { PastObserver } from "../core/history/playhead/index.ts";
 import { nodeStatusText } from "../core/picture/labels/index.ts";
 import { allProblems, ongoingProblems } from "../app/store/problems.ts";
@@ -33,13 +34,13 @@ it.each([
 });
 
 it.each([
-  ["pfsd-killed-leader", "7.7 s: host-1 went down while it was leader. host-2"],
-  ["pfsd-frozen-leader", "8.7 s: host-2, the leader, stopped answering. host-1"],
-  ["pfsd-listen-frozen-leader", "8.5 s: host-2, the leader, stopped answering. host-1"],
-])("%s is one election, with its candidates and votes", (name, text) => {
+  ["pfsd-killed-leader", "7.7 s: host-1 went down while it was leader.", "host-2"],
+  ["pfsd-frozen-leader", "8.7 s: host-2, the leader, stopped answering.", "host-1"],
+  ["pfsd-listen-frozen-leader", "8.5 s: host-2, the leader, stopped answering.", "host-1"],
+])("%s is one election, with its candidates and votes", (name, text, winner) => {
   expect(watchRun(name).cards).toEqual([
     {
-      text: `No leader for ${text} won after at least 2 rounds.`,
+      text: `No leader for ${text} ${toldWin(winner, { rounds: 2 })}.`,
       steps: expect.arrayContaining(["host-3 starts one, too"]) as unknown,
       votes: "3 vote requests, 1 granted, 2 refused",
     },
@@ -48,7 +49,7 @@ it.each([
 
 it("dates a quick election from the frozen leader's last message; a pre-vote is no round", () => {
   expect(watchRun("hashicorp-frozen-leader").cards.map(({ text }) => text)).toEqual([
-    "No leader for 1.5 s: a, the leader, stopped answering. c asked for votes and was elected.",
+    `No leader for 1.5 s: a, the leader, stopped answering. ${toldWin("c", { hasAsked: true })}.`,
   ]);
 });
 
@@ -83,7 +84,10 @@ it("does not date an election to the moment when a cut heals", () => {
       .cards.map(({ text }) => text)
       .join("\n"),
   ).toMatch(
-    /^Two leaders for (at least \d+ ms|\d+ ms or longer): .*host-3 became leader while it was unre/m,
+    new RegExp(
+      String.raw`^Two leaders for (at least \d+ ms|\d+ ms or longer): .*${winSource("host-3", { shownBy: "change" })} while it was unre`,
+      "m",
+    ),
   );
 });
 
@@ -101,5 +105,7 @@ it("gives a second cause a second card, however soon it follows", () => {
     watchRun("pfsd-seven-leaders-host-3", "12:03:10")
       .cards.map(({ text }) => text)
       .join("\n"),
-  ).toMatch(/host-2 won .*\n.* host-2, the leader, stopped answering. host-3 won/);
+  ).toMatch(
+    pattern`${winSource("host-2", { rounds: ANY_NUMBER })}.*\n.* host-2, the leader, stopped answering. ${winSource("host-3", { rounds: ANY_NUMBER })}`,
+  );
 });

@@ -1,6 +1,7 @@
 /** When the page heard of something is not when it happened. */
 import { expect, it } from "vitest";
 import { startApp } from "../../tests/support/app/app-fixture.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
 import { describeElection } from "../app/summary/election-summary.ts";
 import { sessionHistory, situationInView } from "../app/store/index.ts";
@@ -82,7 +83,7 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
 const BOUNDS = {
   when: expect.stringMatching(/^at [\d:.]+ or earlier\.$/) as unknown,
   secondsSince: 2,
-  row: "b became leader (at this time or earlier)",
+  row: `${toldWin("b", { shownBy: "change" })} (at this time or earlier)`,
   gaps: 1,
 };
 

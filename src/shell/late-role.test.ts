@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { lateRun } from "../../tests/support/core/late-runs.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { readRecording } from "../core/stream/recording/index.ts";
 import { RecordingHistory, reportOfRecording } from "../diagnosis/core/answer/index.ts";
 
@@ -30,7 +31,7 @@ it("has won on the page's card and in slow motion", () => {
   page.advance(page.live.liveTime());
   expect(shownIn(page).cards).toMatchObject([
     {
-      text: expect.stringContaining("etcd-4 asked for votes and was elected.") as unknown,
+      text: expect.stringContaining(`${toldWin("etcd-4", { hasAsked: true })}.`) as unknown,
       votes: "4 vote requests, 3 granted",
     },
   ]);

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { drawnPage } from "../../tests/support/app/drawn-page.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { openPlayhead } from "../app/playback/past-playhead.ts";
 import { Drawing } from "../app/store/drawing.ts";
 import { instant } from "../core/base/index.ts";
@@ -137,7 +138,7 @@ describe("an election", () => {
     expect(leadersOf(page.store.getState().cluster)).toMatchObject([{ uuid: "b" }]);
     expect(film(2_000, ({ roleOf }) => `${roleOf("b")}: ${drawn.sentence()}`)).toEqual([
       "candidate: a went down. b is asking for votes, and needs 3.",
-      "leader: b was elected just now, after a went down.",
+      `leader: ${toldWin("b")} just now, after a went down.`,
     ]);
   });
 
@@ -229,7 +230,7 @@ describe("the true moment is drawn", () => {
     const { elect, look, drawn } = watch(source);
     elect();
     expect(look(surroundings).roleOf("b")).toBe("leader");
-    expect(drawn.sentence()).toContain("b was elected");
+    expect(drawn.sentence()).toContain(toldWin("b"));
   });
 
   it("in the first frame after an interruption", () => {

@@ -18,6 +18,14 @@ import { cardSentence, incidentCards } from "../app/incidents/cards/incident-car
 import { sessionHistory } from "../app/store/index.ts";
 import { shortOrLong } from "../../tests/support/core/long.ts";
 import { parseRecording } from "../../tests/support/core/parse-recording.ts";
+import {
+  pattern,
+  toldHandover,
+  toldSight,
+  toldStep,
+  toldWin,
+  winSource,
+} from "../../tests/support/core/wins.ts";
 
 function opened(lines: LogLines) {
   const logs = readLines(lines);
@@ -134,7 +142,7 @@ describe("the card of logs", () => {
       ),
     });
 
-    const sentence = `${B} was seen to lead in term 3; it won then or earlier.`;
+    const sentence = toldSight(B, 3);
     expect(said.at(-1)).toContain(`: ${sentence} The logs don't show its election.`);
 
     expect(
@@ -159,7 +167,7 @@ describe("the card of logs", () => {
     });
 
     expect(said.at(-1)).toBe(
-      "No leader for 200 ms or longer: a handed the lead to b. b was elected in term 3.",
+      `No leader for 200 ms or longer: ${toldHandover("a", "b")}. ${toldWin("b", { term: 3 })}.`,
     );
     expect(cards.at(-1)).toMatchObject({ begin: 60_500, end: 60_700 });
     expect(episodeExplanations(cards.at(-1)!)[0]?.evidence).toEqual([{ file: "a.log", line: 2 }]);
@@ -180,7 +188,7 @@ describe("the card of logs", () => {
     });
 
     expect(said.at(-1)).toMatch(
-      /: a was elected in term 3. Raftglass doesn't recognise the cause.$/,
+      pattern`: ${winSource("a", { term: 3 })}. Raftglass doesn't recognise the cause.$`,
     );
   });
 
@@ -202,6 +210,6 @@ it("replays the votes and the one candidacy that Consul's logs have", () => {
     .flatMap(({ replay }) => replay?.steps ?? [])
     .map(({ headline, explanation }) => `${headline} ${explanation}`)
     .join("\n");
-  expect(said).toContain("id-a leads term 2. id-b voted for it.");
+  expect(said).toContain(`${toldStep("id-a", { term: 2 })}. id-b voted for it.`);
   expect(said).toMatch(/id-b is a candidate in term 3.*refuses id-b/s);
 });

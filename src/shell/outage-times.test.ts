@@ -8,6 +8,7 @@ import {
   calmStream,
   plainStream,
 } from "../../tests/support/plain-stream.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { sessionHistory } from "../app/store/index.ts";
 import { summaryOf } from "../core/history/tell/figures/index.ts";
 
@@ -142,7 +143,7 @@ describe("an outage goes on through a pause", () => {
     (habits) => {
       const script = lost(habits).wins(50_000, "birch").leads("birch", 50_002, 55_000, BUT_ASH);
       expect(script.cards()).toEqual([
-        "No leader for 20.0 s: ash went down while it was leader. birch asked for votes and was elected.",
+        `No leader for 20.0 s: ash went down while it was leader. ${toldWin("birch", { hasAsked: true })}.`,
       ]);
 
       const { live } = script.page();

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
 import { readRecording } from "../../tests/support/app/told-sentences.ts";
+import { toldStep, toldWin } from "../../tests/support/core/wins.ts";
 
 const pfsd = readRecording("../lectures/pfsd-failed-round", undefined, true);
 const plain = readRecording("../lectures/plain-cut-off-leader", undefined, true);
@@ -51,7 +52,7 @@ it("tells the race of the timers, the first request, and the failed round as one
     ["Nobody wins term 2. Unlike Raft’s, pfsd’s followers refuse until they time out.", 0],
     ["host-2 times out again, and asks for votes in term 3.", 3],
     ["host-3 and host-5 vote for host-2. With its own, 3 of 5: a majority.", 2],
-    ["host-2 leads term 3. host-4 voted for it too.", 3],
+    [`${toldStep("host-2", { term: 3 })}. host-4 voted for it too.`, 3],
   ]);
 
   expect(folded[1]?.race?.timers.size).toBe(4);
@@ -67,7 +68,7 @@ it("says without terms whose heartbeats stopped, who replaced it, and when it ca
   );
   expect(sentencesOf(plain)).toEqual(
     expect.arrayContaining([
-      "node-1 was elected …, after node-3 fell silent.",
+      `${toldWin("node-1")} …, after node-3 fell silent.`,
       "Two leaders: node-1, node-3. Only a leader of the newest term can commit.",
       "node-3 is back. node-1 leads.",
     ]),

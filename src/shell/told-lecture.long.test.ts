@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { replaysIn, shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { plainExporter, readRecording } from "../../tests/support/app/told-sentences.ts";
+import { toldWin } from "../../tests/support/core/wins.ts";
 import { lostWriteCards } from "../app/incidents/cards/lost-write-cards.ts";
 import { singlesOf } from "../app/slow-motion/folding.ts";
 import { openPlayhead } from "../app/playback/past-playhead.ts";
@@ -89,7 +90,7 @@ it("tells none of a cut-off member's campaigns, and keeps its single steps", () 
   ]);
   expect(steps?.map(({ label }) => label)).toContain("host-4 tries again");
   expect(singlesOf(folded)).toEqual(steps);
-  expect(cards.at(-1)).toContain("host-1 won after at least 2 rounds.");
+  expect(cards.at(-1)).toContain(`${toldWin("host-1", { rounds: 2 })}.`);
 });
 
 it("has a reason in the sentence of each refusal", () => {

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { shownIn } from "../support/app/exporter-runs.ts";
 import { fakePage } from "../support/app/fake-session.ts";
 import { encode } from "../../src/core/stream/protocol/index.ts";
+import { toldWin } from "../support/core/wins.ts";
 
 type Change = readonly [second: number, uuid: string, state: string, term?: number];
 
@@ -57,6 +58,6 @@ it("tells of a frozen leader that wakes and steps down", () => {
   expect(
     cardsAfter([5, "a", "inactive|frozen"], [9, "c", "leader", 2], [20, "a", "follower", 2]),
   ).toEqual([
-    "No leader for 4.0 s: a was frozen while it was leader. c was elected. a woke up, and stepped down for the higher term 2.",
+    `No leader for 4.0 s: a was frozen while it was leader. ${toldWin("c")}. a woke up, and stepped down for the higher term 2.`,
   ]);
 });

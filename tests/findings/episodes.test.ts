@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { replaysIn, watchRun } from "../support/app/exporter-runs.ts";
 import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt, verdictsOf } from "../support/verdicts.ts";
+import { toldWin } from "../support/core/wins.ts";
 
 function told(name: string, folder = "../lectures/") {
   const { cards, live } = watchRun(folder + name);
@@ -73,7 +74,7 @@ it("remembers three sides after they have healed, and explains the failed rounds
 it("counts no round for a member that had stayed candidate beside the leader", () => {
   const { cards, replays } = told("pfsd-leftover-candidate", "");
   expect(cards).toEqual([
-    "No leader for 6.6 s: host-4 went down while it was leader. host-1 won after at least 2 rounds.",
+    `No leader for 6.6 s: host-4 went down while it was leader. ${toldWin("host-1", { rounds: 2 })}.`,
   ]);
   expect(replays[0]!.folded[0]!.label).toBe("host-4 goes down");
 });

@@ -7,6 +7,7 @@ import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import { ViewedPage } from "../verification/faults/lectures/surfaces.ts";
 import { runsIn } from "../verification/laws/runs.ts";
+import { ANY_NUMBER, pattern, toldWin, winSource } from "../support/core/wins.ts";
 
 function page(name: string, until?: string) {
   const { header, cards } = watchRun(`../lectures/${name}`, until);
@@ -25,12 +26,12 @@ it("counts on when a restarted member is unreachable for a moment", () => {
   const { sentence, problems } = command("pfsd-restart-in-outage", "16:14:16");
   expect(sentence).toMatch(/^No leader since 16:13:52\./);
   expect(problems).not.toContain("unreachable");
-  expect(page("pfsd-restart-in-outage").card).toContain("host-2 won after at least 9 rounds");
+  expect(page("pfsd-restart-in-outage").card).toContain(toldWin("host-2", { rounds: 9 }));
 });
 
 it("tells one election when the crashed leader is restarted during it", () => {
-  expect(page("etcd-restart-in-outage", "16:10:42").card).toContain(
-    "etcd-3 went down while it was leader. etcd-2 won",
+  expect(page("etcd-restart-in-outage", "16:10:42").card).toMatch(
+    pattern`etcd-3 went down while it was leader\. ${winSource("etcd-2", { rounds: ANY_NUMBER })}`,
   );
 });
 
@@ -48,7 +49,7 @@ it("gives the lead not back to a cut-off leader whose successor dies", () => {
     expect.stringMatching(/16:17:52 to 16:18:[23]/),
   ]);
   expect(page(run).card).toMatch(
-    /^No working leader for 35\.\d s: host-2 went down while it was leader\. host-4 won/,
+    pattern`^No working leader for 35\.\d s: host-2 went down while it was leader\. ${winSource("host-4", { rounds: ANY_NUMBER })}`,
   );
 });
 

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { reportOfLogs, answerOf } from "../../src/diagnosis/core/answer/index.ts";
 import { LogReader, historyOf } from "../../src/diagnosis/core/logs/index.ts";
 import { pastesOf } from "../support/server/pastes.ts";
+import { toldSight } from "../support/core/wins.ts";
 
 const paste = pastesOf("excerpts");
 
@@ -69,7 +70,7 @@ test("a client counts once, whatever its ports, and has no log to add", () => {
 
 test("a leader that is only heard of was not elected at that time", () => {
   const { said } = answerTo(at(0, `INFO: raft.node: ${A} elected leader ${B} at term 9`));
-  expect(said).toContain(`${B} was leader in term 9, since this time or earlier.`);
+  expect(said).toContain(toldSight(B, 9));
 });
 
 test("a reply with a higher term is told", () => {

@@ -69,7 +69,7 @@ it("counts the peers that a leader replicates to", () => {
 it("believes an etcd that starts as a single node, until it names another", () => {
   const lines = [
     "etcdserver: aaaaaaaaaaaaaaaa as single-node; fast-forwarding 9 ticks (election ticks 10)",
-    "raft: aaaaaaaaaaaaaaaa became leader at term 2",
+    `raft: aaaaaaaaaaaaaaaa became leader at term 2`,
     "rafthttp: starting peer bbbbbbbbbbbbbbbb...",
   ].map((text, place) => `2026-01-05 10:00:0${place}.000000 I | ${text}`);
   expect(historyOfLines({ "ash.log": lines.slice(0, 2) }).voters.at(-1)?.isWhole).toBe(true);

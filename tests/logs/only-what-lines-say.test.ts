@@ -11,6 +11,7 @@ import {
   sampleLogs,
   terminalTextOf,
 } from "../support/server/log-samples.ts";
+import { pattern, winSource } from "../support/core/wins.ts";
 
 const BEGIN = Date.UTC(2026, 2, 10, 10);
 const iso = (second: number): string => new Date(BEGIN + second * 1_000).toISOString();
@@ -205,7 +206,9 @@ describe("NATS", () => {
       `00:02:51.210388 ${WINS}`,
     );
     const text = terminalTextOf(logs).replaceAll(/\s+/g, " ");
-    expect(text).toMatch(/23:58:07\.118 a won.*00:01:40\.688 nats-0 was .*00:02:51\.210 a won/);
+    expect(text).toMatch(
+      pattern`23:58:07\.118 ${winSource("a")}.*00:01:40\.688 nats-0 was .*00:02:51\.210 ${winSource("a")}`,
+    );
     expect(text).toContain("The times in a.log have no date.");
   });
 

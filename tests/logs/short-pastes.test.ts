@@ -4,6 +4,7 @@ import { reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
 import { LogReader, historyOf, noRaftText } from "../../src/diagnosis/core/logs/index.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 import { pastesOf } from "../support/server/pastes.ts";
+import { pattern, winSource } from "../support/core/wins.ts";
 
 const paste = pastesOf("short-pastes");
 const A = "a1000000000000a1";
@@ -160,7 +161,7 @@ test("a winner that is only heard of may have won the term that another member l
   const { history } = answerTo(...paste("winner-only-heard-may-won"));
   const told = history.paragraphs.flatMap(({ sentences }) => sentences).join(" ");
   expect(told).toMatch(
-    /No winner was logged in term 49\. Candidates: a:8201\. .* b:8201 was leader, since this time or earlier\./,
+    pattern`No winner was logged in term 49\. Candidates: a:8201\. .* ${winSource("b:8201", { shownBy: "sight" })}`,
   );
 });
 

@@ -10,6 +10,7 @@ import {
 } from "../support/server/log-samples.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 import { pastesOf } from "../support/server/pastes.ts";
+import { toldWin } from "../support/core/wins.ts";
 
 const PASTES = pastesOf("stated-reasons");
 
@@ -76,7 +77,7 @@ describe("a Kafka controller whose event fails", () => {
       "b.log": [leads(5, 2, 8), replayed(2)],
     });
     expect(text).toMatch(/^Leader not known\. [^.]+: add each controller's server\.log\./);
-    expect(text).toContain("node 2 won in term 8.");
+    expect(text).toContain(`${toldWin("node 2", { term: 8 })}.`);
     expect(text).not.toContain("only warnings");
   });
 

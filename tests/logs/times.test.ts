@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
 import { LogReader, historyOf } from "../../src/diagnosis/core/logs/index.ts";
 import { readLines } from "../support/server/log-samples.ts";
+import { pattern, toldSight, toldWin, winSource } from "../support/core/wins.ts";
 
 type Line = readonly [second: number, message: string];
 
@@ -52,16 +53,14 @@ describe("an election", () => {
     expect(election).toMatchObject({ firstSeen: true, confidence: "unknown" });
     expect(election?.cause).toBeUndefined();
     expect(leader).toContain("10:00:20.010 or earlier to");
-    expect(rows.at(-1)).toContain(
-      `10:00:20 ${B} was leader in term 6, since this time or earlier.`,
-    );
+    expect(rows.at(-1)).toContain(`10:00:20 ${toldSight(B, 6)}`);
     expect(rows.join().match(/10:00:00:? a lost contact with the majority and/g)).toHaveLength(1);
   });
 
   test("is dated by a granted vote", () => {
     const { rows, leader } = read(...STEPS_DOWN, enters(20, "follower"), votes(20), HEARS);
     expect(leader).toContain("10:00:20.010 to");
-    expect(rows.at(-1)).toContain(`10:00:20 ${B} won in term 6, with the votes of a.`);
+    expect(rows.at(-1)).toContain(`10:00:20 ${toldWin(B, { term: 6, voters: ["a"] })}.`);
     expect(rows.at(-1)).not.toContain("Heartbeats");
   });
 });
@@ -72,7 +71,7 @@ test("a row begins with what happened at its time", () => {
     /^10:00:09 a tried to get elected .* Reason, logged at 10:00:00: a lost contact/,
   );
   expect(read(...STEPS_DOWN, enters(9, "candidate"), enters(11, "leader")).rows.at(-1)).toMatch(
-    /^10:00:11 a won in term 6\. Reason, logged at 10:00:00: a lost contact/,
+    pattern`^10:00:11 ${winSource("a", { term: 6 })}\. Reason, logged at 10:00:00: a lost contact`,
   );
 });
 

@@ -9,6 +9,7 @@ import {
   sampleLogs,
   terminalTextOf,
 } from "../support/server/log-samples.ts";
+import { pattern, winSource } from "../support/core/wins.ts";
 
 const ETCD = sampleLogs("etcd-3.5-json");
 const CONSUL = sampleLogs("consul");
@@ -19,10 +20,10 @@ const withLast = (logs: LogLines, file: string, line: string) => ({
 });
 
 it.each([
-  ["a time of unknown form", "05 Frimaire 10:00:21 c3000000000000c3 became leader at term 4"],
+  ["a time of unknown form", `05 Frimaire 10:00:21 c3000000000000c3 became leader at term 4`],
   ["an unknown wording", '{"ts":"2026-01-05T10:00:21Z","msg":"c3000000000000c3 won at term 4"}'],
   ["a pager's mark", "2026-01-05T10:00:21Z c3000000000000c3 stepped down to foll>"],
-  ["a lost end", '{"ts":"2026-01-05T10:00:21Z","msg":"c3000000000000c3 became leader at term 4'],
+  ["a lost end", `{"ts":"2026-01-05T10:00:21Z","msg":"c3000000000000c3 became leader at term 4`],
 ])("a last line with %s is counted, and the cluster is not called healthy", (_, line) => {
   const place = `etcd-c.log:${ETCD["etcd-c.log"]!.length + 1}`;
   expect(textOf(ETCD)).toMatch(/^Healthy/);
@@ -51,7 +52,7 @@ it("unread lines weaken the reason of an election near them, and no later state"
 });
 
 it("what a client has stored is not Raft's, whatever it says", () => {
-  const request = 'key:"/a" value:"c3000000000000c3 became leader at term 9"';
+  const request = `key:"/a" value:"c3000000000000c3 became leader at term 9"`;
   const line = JSON.stringify({ ts: "2026-01-05T10:00:19Z", msg: "served a range", request });
   const { facts, unreadCount } = readLines(withLast(ETCD, "etcd-c.log", line));
   expect([facts.length, unreadCount]).toEqual([readLines(ETCD).facts.length, 0]);
@@ -74,7 +75,7 @@ it("assumes nothing of complete times", () => {
 it.each([false, true])("New Year lies between two lines, newest first: %s", (isReversed) => {
   const lines = [
     "Dez 31 23:59:58 a etcd[1]: a1000000000000a1 became candidate at term 2",
-    "Jan 01 00:00:01 a etcd[1]: a1000000000000a1 became leader at term 2",
+    `Jan 01 00:00:01 a etcd[1]: a1000000000000a1 became leader at term 2`,
   ];
   const [first, last] = historyOfLines({ "a.log": isReversed ? lines.toReversed() : lines }).facts;
   expect(last!.at - first!.at).toBe(3_000);
@@ -87,7 +88,7 @@ it("lines without any time, as of `journalctl -o cat`, still tell who led", asyn
     yield await Promise.resolve(text);
   })();
   const { logs, notes } = await readLogs({ texts: [{ name: "a", parts }], notes: [] }, 2026);
-  expect(terminalTextOf(logs)).toMatch(/etcd-a won in term 2/);
+  expect(terminalTextOf(logs)).toMatch(pattern`${winSource("etcd-a", { term: 2 })}`);
   expect(notes.join()).toContain("without a time");
 });
 

@@ -7,6 +7,7 @@ import {
   terminalTextOf,
 } from "../support/server/log-samples.ts";
 import { twinsOf } from "../support/server/log-twins.ts";
+import { pattern, winSource } from "../support/core/wins.ts";
 
 const BEGIN = Date.UTC(2026, 2, 10, 10);
 const ROUNDS = [10, 17, 24, 31, 38];
@@ -69,7 +70,9 @@ it.each<[string, LogLines]>([
 
 it("the newer term is the reason for the next election", () => {
   const text = terminalTextOf(readLines({ ...S1, ...S2, ...S3 }));
-  expect(text).toMatch(/s1 won in term 11\.\s+Reason.*because s3 had a newer term/);
+  expect(text).toMatch(
+    pattern`${winSource("s1", { term: 11 })}\.\s+Reason.*because s3 had a newer term`,
+  );
 });
 
 it("an outage that follows is dated after the last refusal", () => {

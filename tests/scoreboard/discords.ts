@@ -2,6 +2,7 @@
 import { withHistory } from "../../server/commands/history.ts";
 import { EXIT } from "../../server/shared/io.ts";
 import { type Answer, answerOf } from "../../src/diagnosis/core/answer/index.ts";
+import { ANY_NUMBER, pattern, winSource } from "../support/core/wins.ts";
 import { type Build, type Files, ask } from "./answers.ts";
 import { VOTERS, numbersIn } from "./judge-counts.ts";
 
@@ -75,6 +76,7 @@ function* ofVoters({ status, about, members, problems }: Answer): Generator<stri
   }
 }
 
+const WON = pattern`^${winSource("(.+)", { term: ANY_NUMBER })}`;
 const TRIED = /^(.+) tried to get elected (once|[\d,]+ times)(?:, in terms (\d+) to (\d+))?/;
 
 function* ofElections({ history, leaders }: Answer): Generator<string> {
@@ -83,7 +85,7 @@ function* ofElections({ history, leaders }: Answer): Generator<string> {
   if (count !== lines.length) yield `"${history.summary}" has ${lines.length} lines`;
 
   for (const sentence of history.paragraphs.flatMap(({ sentences }) => sentences)) {
-    const [, winner, term] = /^(.+) won in term (\d+)/.exec(sentence) ?? [];
+    const [, winner, term] = WON.exec(sentence) ?? [];
     const isListed = (line: string): boolean =>
       line.startsWith(`${winner}, term ${term}`) || line.startsWith(`${winner}: `);
     if (winner !== undefined && !lines.some(isListed)) yield `the list lacks "${sentence}"`;

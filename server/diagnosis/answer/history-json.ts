@@ -108,6 +108,7 @@ export function recordingJson(report: Report, recording: RecordingHistory): obje
       ...election,
       causedAt: undefined,
       isCauseOlder: undefined,
+      rounds: undefined,
       tries: undefined,
       candidates: unlessEmpty(election.candidates),
       votes: unlessEmpty(election.votes),

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { toldHandover } from "../../../tests/support/core/wins.ts";
 import { instant } from "../../core/base/index.ts";
 import type { LeaderlessIncident } from "../../core/history/detect/incidents/index.ts";
 import { incidentTitle } from "./proposed-title.ts";
@@ -46,7 +47,7 @@ describe("the proposed title", () => {
   test("says that the lead was handed over", () => {
     const lost = { uuid: "4", how: "stepped down", transferredTo: "2" } as const;
     expect(incidentTitle(timeRange, [{ ...card, incidents: [{ ...outage, lost }] }], nameOf)).toBe(
-      "node-4 handed the lead to node-2",
+      toldHandover("node-4", "node-2"),
     );
   });
 

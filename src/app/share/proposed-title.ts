@@ -1,6 +1,6 @@
 /** Proposes a title for a shared time range: an incident in that range, or else who leads. */
 import { separateGaps } from "../../core/history/explain/index.ts";
-import { type NameOfUuid } from "../../core/history/detect/incidents/index.ts";
+import { type NameOfUuid, handoverText } from "../../core/history/detect/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 import { type Session, type AppState, sessionHistory } from "../store/index.ts";
@@ -43,7 +43,7 @@ export function incidentTitle(
 
   const { uuid, transferredTo } = lost;
   if (transferredTo !== undefined) {
-    return `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}`;
+    return handoverText(nameOf(uuid), nameOf(transferredTo));
   }
 
   // Lowercasing is safe, because an outage's title never begins with a node's name.

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { linkedReplays } from "../../../tests/support/app/linked-replays.ts";
+import { toldStep } from "../../../tests/support/core/wins.ts";
 import { writeReplayOf } from "./writes.ts";
 
 const RECORDINGS = new URL("../../../tests/fixtures/recordings/", import.meta.url);
@@ -22,7 +23,7 @@ test("a copy from the next leader comes after its election, and commits nothing"
       "0 s: host-3 appends write P as entry 26. It is not committed yet.",
       "2 s: It reaches host-2: two of five. That is not a majority.",
       "28 s: host-3 is refused, and must step down. host-5 is in a newer term.",
-      "43 s: host-2 wins term 67 with it. A leader keeps all of its entries.",
+      "43 s: ${toldStep("host-2", { term: 67 })} with it. A leader keeps all of its entries.",
       "46 s: It reaches three of five. Copies alone don't commit an earlier term’s entry.",
       "46 s: pfsd gives a copy its holder's term. It is the same write.",
       "46 s: Still on three of five. Copies alone don't commit an earlier term’s entry.",

@@ -7,6 +7,7 @@ import { formatExactOffset } from "../../core/history/tell/election-replay/index
 import type { Session } from "../store/index.ts";
 import { replayOf, sessionElections } from "./slow-motion.ts";
 import { readRun } from "../../../tests/support/server/exporter-runs.ts";
+import { toldStep, toldWin } from "../../../tests/support/core/wins.ts";
 
 const node = (uuid: string, state: string, term?: number, log?: object) => ({
   uuid,
@@ -81,7 +82,7 @@ describe("real daemons", () => {
       "+7.500 s host-2 tries again in term 3. It votes for itself.",
       "+7.614 s host-2 asks host-3 for its vote. It needs 2 of 3.",
       "+7.650 s host-3 votes for host-2. With its own, 2 of 3: a majority.",
-      "+7.701 s host-2 leads term 3. host-3 voted for it.",
+      `+7.701 s ${toldStep("host-2", { term: 3 })}. host-3 voted for it.`,
     ]);
 
     expect(terms).toEqual(["Term 1: host-1 led", "Term 2: nobody won", "Term 3: won in 201 ms"]);
@@ -176,7 +177,7 @@ describe("causal order", () => {
   test("a winner has won although a lone candidate is terms ahead", () => {
     const { page, labels } = afterCrash("b c d e", 1, [change("e", "candidate", 9), stands, wins]);
     expect(labels.at(-1)).toBe("b leads");
-    expect(shownIn(page).cards[0]?.text).toContain("b asked for votes and was elected");
+    expect(shownIn(page).cards[0]?.text).toContain(toldWin("b", { hasAsked: true }));
   });
 });
 

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { mergeRun } from "../../../tests/support/pfsd-runs.ts";
+import { toldStep } from "../../../tests/support/core/wins.ts";
 import { instant, requireValue } from "../../core/base/index.ts";
 import type { WriteReplay } from "../../core/history/tell/election-replay/index.ts";
 import { type NodeReport, encode } from "../../core/stream/protocol/index.ts";
@@ -84,7 +85,7 @@ test("a write behind a cut is open, then doomed, then overwritten", () => {
 
   expect(told(watch("partition-a"), 47, 3).slice(2)).toEqual([
     "aaass It reaches host-1: two of five. That is not a majority.",
-    "aaass host-2 wins term 5 without it. Only committed entries are sure to survive.",
+    `aaass ${toldStep("host-2", { term: 5 })} without it. Only committed entries are sure to survive.`,
     "Xssxx host-2 commits another entry 47.",
     "XXXss The cut has healed. host-3, in a newer term, refuses host-5.",
     "XXXXX The write is lost: host-2’s entry 47 overwrites it. It was never committed.",

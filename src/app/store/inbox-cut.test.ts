@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { toldWin } from "../../../tests/support/core/wins.ts";
 import { instant } from "../../core/base/index.ts";
 import { type Message, encode } from "../../core/stream/protocol/index.ts";
 import { createEventLog } from "../../core/stream/event-log/index.ts";
@@ -49,7 +50,7 @@ it("a cut rebuilds the cluster from the next state, without events", () => {
   expect(notes()).toEqual(before);
   expect(eventLog.traffic.byKind).toEqual([0]);
   say(20, leads("c"));
-  expect(notes().at(-1)).toBe("c became leader");
+  expect(notes().at(-1)).toBe(toldWin("c", { shownBy: "change" }));
 });
 
 it("a paused source needs no further update for its rate", () => {

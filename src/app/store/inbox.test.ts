@@ -4,6 +4,7 @@ import { instant } from "../../core/base/index.ts";
 import { EMPTY_CLUSTER, markStale, reduce } from "../../core/stream/cluster/index.ts";
 import { type Message, type NodeReport, encode } from "../../core/stream/protocol/index.ts";
 import { anyMessage } from "../../../tests/support/core/index.ts";
+import { pattern, toldWin, winSource } from "../../../tests/support/core/wins.ts";
 import { createEventLog } from "../../core/stream/event-log/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
 import { createAppStore } from "./index.ts";
@@ -202,13 +203,13 @@ describe("what arrives", () => {
     say(0, state("a", "b"));
     say(1_000, update("a", "leader"));
     publish(1_000);
-    expect(appState().announcement).toBe("a became leader");
+    expect(appState().announcement).toBe(toldWin("a", { shownBy: "change" }));
     say(1_100, update("a", "inactive"));
     say(1_200, update("b", "leader"));
     expect(publish(1_200)).toBeLessThanOrEqual(1_800);
-    expect(appState().announcement).toBe("a became leader");
+    expect(appState().announcement).toBe(toldWin("a", { shownBy: "change" }));
     publish(3_000);
-    expect(appState().announcement).toMatch(/^b became leader/);
+    expect(appState().announcement).toMatch(pattern`^${winSource("b", { shownBy: "change" })}`);
     expect(notes()).toContain("a went down, it was leader");
   });
 
@@ -237,11 +238,11 @@ describe("what arrives", () => {
     say(1_000, update("a", "leader"));
     say(2_000, state("a", "b"));
     publish(2_000);
-    expect(notes()).toContain("a became leader");
+    expect(notes()).toContain(toldWin("a", { shownBy: "change" }));
     expect(appState().announcement).toBe(silence);
     say(3_000, update("b", "leader"));
     publish(3_000);
-    expect(appState().announcement).toMatch(/^b became leader/);
+    expect(appState().announcement).toMatch(pattern`^${winSource("b", { shownBy: "change" })}`);
   });
 
   it("as a flood keeps to its bounds and loses no change of state", { tags: "long" }, () => {

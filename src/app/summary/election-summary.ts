@@ -16,6 +16,7 @@ import {
 import { FRESH_MS } from "./reading-time.ts";
 import { isFromLogs } from "../../core/stream/cluster/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
+import { longWin } from "../../core/history/detect/incidents/index.ts";
 import { lossText } from "../store/loss.text.ts";
 
 const MINUTE_MS = 60_000;
@@ -39,7 +40,7 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   const { winner, at, wasElected, stillClaimed, lost } = election;
   const nameOf = memberNames(session, cluster);
   const when = describeWhen(state, election, now);
-  const lead = (wasElected ? text.elected : text.seenLeading)(nameOf(winner));
+  const lead = longWin({ winner: nameOf(winner), shownBy: wasElected ? undefined : "sight" });
   const told = { lead, at, election };
   if (election.isHeardLate) return { ...told, rest: `${when} ${text.orEarlier}.` };
 

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
+import { anyWin } from "../../../tests/support/core/wins.ts";
 import { requireValue } from "../../core/base/index.ts";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
@@ -63,7 +64,7 @@ it.for([0.5, 0.25, 0.1])(
       environment.pass(500 / speed);
       leads.add(sentenceIn(state()).lead);
     }
-    expect([...leads].join()).toContain("was elected");
+    expect([...leads].join()).toMatch(anyWin());
     expect([...leads].join()).not.toContain("after all");
   },
 );

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { plainExporter } from "../../../tests/support/app/told-sentences.ts";
+import { toldWin } from "../../../tests/support/core/wins.ts";
 import { instant, requireValue } from "../../core/base/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
@@ -34,7 +35,7 @@ function afterElection(): Exporter {
   return all;
 }
 
-const ELECTED = "b was elected just now, after a was no longer listed as leader.";
+const ELECTED = `${toldWin("b")} just now, after a was no longer listed as leader.`;
 
 it("puts a fresh election before an alarm", () => {
   expect(read(afterElection(), { alarm: "9 elections" })).toBe(`${ELECTED} 9 elections.`);

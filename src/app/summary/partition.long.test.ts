@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { shownIn } from "../../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { mergeRun } from "../../../tests/support/pfsd-runs.ts";
+import { toldWin } from "../../../tests/support/core/wins.ts";
 import { ongoingProblems } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
@@ -67,7 +68,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
 
   expect([...new Set(twoLeaders)]).toEqual(
     [
-      `host-2 was elected …. The cluster has split. Only host-2 can commit.`,
+      `${toldWin("host-2")} …. The cluster has split. Only host-2 can commit.`,
       `The cluster has split. ${RIVALS}`,
     ].map((news) => `degraded | Two leaders: host-2, host-5 | ${news} | 0 links`),
   );

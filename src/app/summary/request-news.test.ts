@@ -5,6 +5,7 @@ import type { ClientRequest } from "../../core/stream/protocol/index.ts";
 import { withRequestNews } from "./request-news.ts";
 import type { SummarySentence } from "./summary.text.ts";
 import { originOf } from "../../../tests/support/core/origins.ts";
+import { anyWin, pattern, toldWin, winSource } from "../../../tests/support/core/wins.ts";
 
 const TOLD = "The write x = 7 got no answer.";
 
@@ -114,7 +115,7 @@ test("a link that was cut is named until it is mended, or another leader comes",
 });
 
 const ELECTED = {
-  lead: "b was elected",
+  lead: toldWin("b"),
   rest: "just now.",
   election: "first",
   claims: { election: { winner: "b", at: instant(4_000), wasElected: true, wasSeen: true } },
@@ -158,9 +159,9 @@ test("a write with an entry offers that entry", () => {
 });
 
 test("a write names the election that has just settled it", () => {
-  expect(sentenceAfter(ELECTED, LOST).rest).toMatch(/ b was elected\.$/);
+  expect(sentenceAfter(ELECTED, LOST).rest).toMatch(pattern` ${winSource("b")}\.$`);
 });
 
 test("a write doesn't name an election that was 5 s before it was settled", () => {
-  expect(sentenceAfter(ELECTED, LOST, 9_000).rest).not.toContain("was elected");
+  expect(sentenceAfter(ELECTED, LOST, 9_000).rest).not.toMatch(anyWin());
 });

@@ -14,6 +14,7 @@ import { summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 import { originOf } from "../../../tests/support/core/origins.ts";
+import { anyWin, pattern, toldWin, winSource } from "../../../tests/support/core/wins.ts";
 
 const nowIn = ({ session }: AppState) => session?.liveTime() ?? START;
 
@@ -30,17 +31,21 @@ function read(state: AppState, alarm?: string): string {
 }
 
 it.each([
-  [2, "44:50", "host-4 was elected just now, after host-1 went down. host-1 is back."],
+  [2, "44:50", `${toldWin("host-4")} just now, after host-1 went down. host-1 is back.`],
   [
     2,
     "45:16",
     "No winner yet. Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
   ],
-  [2, "45:22", "host-1 was elected just now, after host-4 stopped answering."],
+  [2, "45:22", `${toldWin("host-1")} just now, after host-4 stopped answering.`],
   [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
   // These two did not see the election, which was earlier.
-  [4, "45:30", /^host-1 was reported as leader at [\d:.]+ or earlier\.$/],
-  [2, "46:25", /^host-4 was reported as leader just now, after host-1 lost contact/],
+  [4, "45:30", pattern`^${winSource("host-1", { shownBy: "sight" })} at [\d:.]+ or earlier\.$`],
+  [
+    2,
+    "46:25",
+    pattern`^${winSource("host-4", { shownBy: "sight" })} just now, after host-1 lost contact`,
+  ],
 ])("summarizes what pfsd's host-%i reported until 13:%s", (host, until, says) => {
   expect(read(watchRun(`pfsd-five-host-${host}`, `13:${until}`).store.getState())).toMatch(says);
 });
@@ -87,7 +92,7 @@ it("lets a calm demo say what it shows, until something happens", () => {
   );
 
   environment.pass(14_000);
-  expect(read(state())).toContain("was elected");
+  expect(read(state())).toMatch(anyWin());
 });
 
 it("speaks of no others in a demo of one node", () => {
@@ -160,7 +165,7 @@ it("tells the cluster's news when another exporter takes over", () => {
   report(1, "inactive", "current|follower", "candidate");
   expect(read(state())).toBe("n0 went down. n2 is asking for votes, and needs 2.");
   report(1, "inactive", "current|follower", "leader");
-  expect(read(state())).toMatch(/^n2 was elected /);
+  expect(read(state())).toMatch(pattern`^${winSource("n2")} `);
 });
 
 it("keeps a token out of the host field, and with its own host only", () => {
@@ -244,7 +249,7 @@ function watchSecondCrash() {
 it("tells a fresh election before an older absence and an alarm, and an old one not at all", () => {
   const { state, report } = watchSecondCrash();
   expect(read(state(), "9 elections")).toBe(
-    "n1 was elected just now, after n0 went down. n4 is down too. " +
+    `${toldWin("n1")} just now, after n0 went down. n4 is down too. ` +
       "The cluster tolerates no more failures. 9 elections.",
   );
   expect(sentenceOf(state(), "9 elections").election).toBe("first");
@@ -282,7 +287,7 @@ it("counts no seconds since an election", () => {
   const ages = new Set<string | undefined>();
   for (let second = 0; second < 130; second += 1) {
     environment.pass(1_000);
-    ages.add(/^b was elected (.*), after a went down/.exec(seen().sentence)?.[1]);
+    ages.add(pattern`^${winSource("b")} (.*), after a went down`.exec(seen().sentence)?.[1]);
   }
 
   expect([...ages]).toEqual(["just now", "under a minute ago", "1 min ago", "2 min ago"]);
@@ -290,7 +295,7 @@ it("counts no seconds since an election", () => {
 
 it("says who is back, also beside an election or another absence", () => {
   const { state, report } = watchSecondCrash();
-  const elected = "n1 was elected just now, after n0 went down.";
+  const elected = `${toldWin("n1")} just now, after n0 went down.`;
   report("inactive leader follower follower follower");
   expect(read(state())).toBe(`${elected} n4 is back.`);
   report("follower leader follower follower follower");
@@ -340,7 +345,7 @@ it("tells a fresh election before a reported problem that lasts", () => {
   report("follower candidate follower");
   report("follower leader follower");
   expect(read(state())).toBe(
-    "n1 was elected just now, after n0 was no longer listed as leader. A disk is slow.",
+    `${toldWin("n1")} just now, after n0 was no longer listed as leader. A disk is slow.`,
   );
   expect(sentenceOf(state()).election).toBe("first");
 });
@@ -377,7 +382,7 @@ it("keeps saying that the leader is cut off while the others vote", () => {
   report("leader|isolated candidate follower");
   expect(read(state())).toBe("n0 is cut off. The members vote again, and a candidate needs 2.");
   report("leader|isolated leader follower");
-  expect(read(state())).toMatch(/^n1 was elected just now\. .*n0 is cut off/);
+  expect(read(state())).toMatch(pattern`^${winSource("n1")} just now\. .*n0 is cut off`);
 });
 
 it("holds an election of 19 words for 4.75 s against other news, but not against a change of the cluster", () => {
@@ -422,7 +427,7 @@ it("gives an election its 3 s anew when its sentence says something else, but no
 
   const elected = (rest: string, stillClaimed?: string): SummarySentence => {
     const election = { winner: "n1", at: START, wasElected: true, wasSeen: true, stillClaimed };
-    return { lead: "n1 was elected", rest, election: "first", claims: { election } };
+    return { lead: toldWin("n1"), rest, election: "first", claims: { election } };
   };
 
   let shown: ShownSentence | undefined;
@@ -473,7 +478,7 @@ it("tells and offers a fresh election beside a doubt", () => {
   report("follower candidate follower");
   report("follower leader follower");
   expect(read(state())).toBe(
-    "n1 was elected just now, after n0 stepped down. Health not confirmed: n2 has not answered yet.",
+    `${toldWin("n1")} just now, after n0 stepped down. Health not confirmed: n2 has not answered yet.`,
   );
   expect(sentenceOf(state()).election).toBe("first");
 });
@@ -514,6 +519,8 @@ it("tells and offers a fresh election beside a member that lags", () => {
   expect(lag).toMatch(/^n4 .*behind/);
   report("follower candidate follower follower follower", 2);
   report("follower leader follower follower follower", 2);
-  expect(read(state())).toMatch(/^n1 was elected just now, after n0 stepped down\. n4 .*behind/);
+  expect(read(state())).toMatch(
+    pattern`^${winSource("n1")} just now, after n0 stepped down\. n4 .*behind`,
+  );
   expect(sentenceOf(state()).election).toBe("first");
 });

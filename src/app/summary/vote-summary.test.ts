@@ -1,6 +1,7 @@
 /** The sentence during a vote is short and steady, also for an exporter without extensions. */
 import { expect, it } from "vitest";
 import { plainExporter, readRecording } from "../../../tests/support/app/told-sentences.ts";
+import { toldWin } from "../../../tests/support/core/wins.ts";
 
 /** Five members, whose leader a has gone down. */
 function afterCrash() {
@@ -34,7 +35,7 @@ it("doesn't change with the ballots, however slow they are, and tells the win at
   change("update", "b", "leader");
   pass(100);
   expect(aboutVotes()).toEqual([ASKING]);
-  expect(sentence()).toBe("b was elected …, after a went down.");
+  expect(sentence()).toBe(`${toldWin("b")} …, after a went down.`);
 });
 
 it("leaves time to read who stands, and then gives one reason for all split rounds", () => {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { plainExporter } from "../../../tests/support/app/told-sentences.ts";
+import { toldWin } from "../../../tests/support/core/wins.ts";
 import { instant } from "../../core/base/index.ts";
 import { describeLoss } from "../../core/stream/replicated-log/index.ts";
 import { type SummarySentence, summaryText, withCaveat } from "./summary.text.ts";
@@ -27,10 +28,10 @@ test("a sentence loses its details from the end, and then becomes its gist", () 
   pass(500);
 
   expect([...new Set(told.at(-1)?.wordings)]).toEqual([
-    "b was elected just now, after a went down. e is down too. The cluster tolerates no more failures.",
-    "b was elected just now, after a went down. e is down too.",
-    "b was elected just now, after a went down.",
-    "b was elected.",
+    `${toldWin("b")} just now, after a went down. e is down too. The cluster tolerates no more failures.`,
+    `${toldWin("b")} just now, after a went down. e is down too.`,
+    `${toldWin("b")} just now, after a went down.`,
+    `${toldWin("b")}.`,
     "b leads. See Incidents for more.",
     "See Incidents for more.",
   ]);

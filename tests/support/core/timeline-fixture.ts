@@ -1,5 +1,4 @@
 /** For tests: an event log that is filled as the page fills it, with notes from the narrator. */
-import { createNarrator } from "../../../src/core/stream/analysis/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import {
   type ClusterChange,
@@ -17,6 +16,7 @@ import {
   type EventLog,
   createEventLog,
 } from "../../../src/core/stream/event-log/index.ts";
+import { createNarrator } from "../../../src/core/history/tell/narration/index.ts";
 
 /** A message, or a change of the connection. */
 export type TimelineEvent =

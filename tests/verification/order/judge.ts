@@ -2,6 +2,7 @@
 import type { StagedFrame } from "../../../src/app/graph/stage/staged-session.ts";
 import { type Cluster, nameOf } from "../../../src/core/stream/cluster/index.ts";
 import { drawnPage } from "../../support/app/drawn-page.ts";
+import { toldWin } from "../../support/core/wins.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { type Stream, endOf } from "../laws/stream.ts";
 import { TrueStates, rolesOf } from "./true-states.ts";
@@ -86,8 +87,11 @@ function isAnyFlying({ scene: { packets } }: StagedFrame, votes: readonly number
 /** Whether the sentence calls a member elected, or a candidate, that is drawn in another role. */
 function contradicts(sentence: string, { nodes }: Cluster): boolean {
   return [...nodes.values()].some((node) => {
-    const says = (words: string): boolean => ` ${sentence}`.includes(` ${nameOf(node)} ${words}`);
+    const name = nameOf(node);
+    const says = (words: string): boolean => ` ${sentence}`.includes(` ${words}`);
     const isAsking = node.role === "candidate" || node.role === "pre-candidate";
-    return (says("was elected") && node.role !== "leader") || (says("is asking") && !isAsking);
+    return (
+      (says(toldWin(name)) && node.role !== "leader") || (says(`${name} is asking`) && !isAsking)
+    );
   });
 }

@@ -1,4 +1,5 @@
 /** Reads the words of the sentence as a viewer does, and says when each claim in them is true. */
+import { winSource } from "../../support/core/wins.ts";
 
 /** What is true at one instant. Members go by their names. */
 export interface Moment {
@@ -58,7 +59,10 @@ function isMajority({ voterCounts }: Moment, { needed, voters }: Words): boolean
 
 export const CLAIMS: Readonly<Record<string, Claim>> = {
   leads: {
-    words: about("(?:leads|was elected|was reported as leader)"),
+    words: new RegExp(
+      `(?:^|[.:] )${WHO}(?: leads|${winSource("")}|${winSource("", { shownBy: "sight" })})`,
+      "g",
+    ),
     holds: ({ claimants }, words) => areIn(claimants, words),
   },
   "newer leader": {

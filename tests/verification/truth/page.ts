@@ -25,6 +25,7 @@ import {
 import { combineSlices } from "../../../src/app/store/app-store.ts";
 import { createFakeStore } from "../../support/app/fake-store.ts";
 import { Inbox } from "../../../src/app/store/inbox.ts";
+import { ANY_NUMBER, anyWin } from "../../support/core/wins.ts";
 
 /** What the page says at an instant; undefined while it dates that to an earlier message. */
 export interface Claims extends Pick<Assessment, "leadership" | "majority" | "spare"> {
@@ -47,6 +48,15 @@ export interface LeaderlessClaim {
   readonly wonAfterMs: number;
 }
 
+const WINS = [
+  anyWin(),
+  anyWin({ hasAsked: true }),
+  anyWin({ isAgain: true }),
+  anyWin({ rounds: ANY_NUMBER }),
+  anyWin({ shownBy: "change" }),
+  anyWin({ took: String(ANY_NUMBER) }),
+];
+
 /** Its card or its export says that an election was won, and not only that a node leads. */
 function saysWon(incident: Incident, now: Instant): boolean {
   if (!("winner" in incident)) return false;
@@ -54,7 +64,7 @@ function saysWon(incident: Incident, now: Instant): boolean {
   return [
     ...Object.values(incidentRow(incident, context)),
     ...episodesOf([incident]).map((group) => episodeSentence(group, context)),
-  ].some((text) => / won |was elected|became leader/.test(text));
+  ].some((text) => WINS.some((win) => win.test(text)));
 }
 
 /** Nobody subscribes here, so the state changes in place: copying it took a sixth of the time. */

@@ -1,5 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
+import { pattern, winSource } from "../../../../tests/support/core/wins.ts";
 import { requireValue } from "../../../core/base/index.ts";
 import { cardSentence, incidentCards } from "../cards/incident-cards.ts";
 import { AlarmMonitor } from "./alarm-monitor.ts";
@@ -41,7 +42,9 @@ it("tells ten minutes of `npm start` as they are, without an alarm", { tags: "lo
   }
 
   expect(cards.join("\n")).not.toMatch(/\b0 ms|keeps going down|cause is unknown|led again/);
-  expect(cards.join("\n")).toMatch(/node-\d was elected again, after at least 2 rounds\./);
+  expect(cards.join("\n")).toMatch(
+    pattern`${winSource(String.raw`node-\d`, { isAgain: true, rounds: 2 })}\.`,
+  );
   const partitions = cards.filter((card) => /cut off from .* for \d\d\.\d s/.test(card));
   expect(partitions.length).toBeGreaterThanOrEqual(6);
   const votes = frames.filter((frame) => /"term":\d+/.test(frame)).join("\n");

@@ -6,6 +6,7 @@ import { type Session, createAppStore, Attachments } from "../../store/index.ts"
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
+import { toldWin } from "../../../../tests/support/core/wins.ts";
 import { encode } from "../../../core/stream/protocol/index.ts";
 import { Inbox } from "../../store/inbox.ts";
 
@@ -141,7 +142,7 @@ describe("the cards of a session", () => {
     expect(calm()).toBe(9_000);
     const [card] = incidentCards(session.live, nameOf);
     expect(card && cardSentence(session.live, card, nameOf)).toBe(
-      "n1 went down while it was leader. n2 was elected.",
+      `n1 went down while it was leader. ${toldWin("n2")}.`,
     );
   });
 });

@@ -7,6 +7,12 @@ import { captureFrames, createClusterFixture } from "../../../../tests/support/c
 import { episodesOf } from "./index.ts";
 import { episodeSentence, episodeSteps, episodeTitle } from "../tell/cards/index.ts";
 import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import {
+  toldHandover,
+  toldOthersElected,
+  toldStep,
+  toldWin,
+} from "../../../../tests/support/core/wins.ts";
 import { EventLogHistory } from "../intake/index.ts";
 
 type Fixture = ReturnType<typeof createClusterFixture>;
@@ -53,8 +59,8 @@ it("the first election of a cluster and a failure right after it are two cards",
   cluster.become(1_500, "b", "leader");
 
   expect(cardsOf(cluster, 3_000).map(({ sentence }) => sentence)).toEqual([
-    "There was no leader when Raftglass started watching. a asked for votes and was elected.",
-    "a went down while it was leader. b was elected.",
+    `There was no leader when Raftglass started watching. ${toldWin("a", { hasAsked: true })}.`,
+    `a went down while it was leader. ${toldWin("b")}.`,
   ]);
 });
 
@@ -86,10 +92,10 @@ describe("the cards of known streams", () => {
 
     expect(cards.map(({ sentence }) => sentence)).toEqual([
       "There was no leader when Raftglass started watching. " +
-        "node-1 won after at least 2 rounds.",
-      "node-1 went down while it was leader. node-3 won after at least 2 rounds.",
-      "node-3 went down while it was leader. node-4 won after at least 2 rounds.",
-      "node-4 went down while it was leader. node-3 won after at least 2 rounds.",
+        `${toldWin("node-1", { rounds: 2 })}.`,
+      `node-1 went down while it was leader. ${toldWin("node-3", { rounds: 2 })}.`,
+      `node-3 went down while it was leader. ${toldWin("node-4", { rounds: 2 })}.`,
+      `node-4 went down while it was leader. ${toldWin("node-3", { rounds: 2 })}.`,
     ]);
 
     expect(cards[1]?.steps).toEqual([
@@ -97,7 +103,7 @@ describe("the cards of known streams", () => {
       "2.8 candidate: node-3 starts an election",
       "3.5 candidate: node-4 starts one, too, and later node-5 and node-2",
       "8.1 candidate: node-3 tries again",
-      "8.2 leader: node-3 becomes leader",
+      `8.2 leader: ${toldStep("node-3", { shownBy: "change" })}`,
     ]);
   });
 
@@ -105,12 +111,12 @@ describe("the cards of known streams", () => {
     expect(streamCards("leadership-transfer")).toEqual([
       {
         title: "Lead handed over",
-        sentence: "node-1 handed the lead to node-3.",
+        sentence: `${toldHandover("node-1", "node-3")}.`,
         steps: [
           "-0.5 leader: node-1 asks node-3 to take over",
           "-0.3 candidate: node-3 starts an election",
           "0.0 follower: node-1, the leader, steps down",
-          "0.3 leader: node-3 becomes leader",
+          `0.3 leader: ${toldStep("node-3", { shownBy: "change" })}`,
         ],
       },
     ]);
@@ -125,12 +131,12 @@ describe("the cards of known streams", () => {
       {
         title: "Leader changed",
         sentence:
-          "alpha, the leader, went down. beta asked for votes and was elected. " +
+          `alpha, the leader, went down. ${toldWin("beta", { hasAsked: true })}. ` +
           "How long there was no leader is not known.",
         steps: [
           "-4.0 inactive: alpha, the leader, goes down",
           "-0.0 candidate: beta starts an election",
-          "0.0 leader: beta becomes leader",
+          `0.0 leader: ${toldStep("beta", { shownBy: "change" })}`,
         ],
       },
     ]);
@@ -169,25 +175,25 @@ describe("the cause", () => {
     const [card] = cardsOf(twoLeaders("leader|isolated", 10), 9_000);
     expect(card).toEqual({
       title: "Two leaders for 3.0 s",
-      sentence: "a, the leader, was cut off: 10 of 10 messages lost. The others elected b.",
+      sentence: `a, the leader, was cut off: 10 of 10 messages lost. ${toldOthersElected("b")}`,
       steps: [
         "0.0 leader: a, the leader, is cut off",
-        "1.0 leader: b becomes leader",
+        `1.0 leader: ${toldStep("b", { shownBy: "change" })}`,
         "4.0 follower: a no longer leads",
       ],
     });
 
     expect(cardsOf(twoLeaders("leader|isolated", 0), 9_000)[0]?.sentence).toBe(
-      "a, the leader, was cut off. The others elected b.",
+      `a, the leader, was cut off. ${toldOthersElected("b")}`,
     );
   });
 
   it("is not known where no partition is found", () => {
     expect(cardsOf(twoLeaders("leader", 9), 5_050)[0]?.sentence).toBe(
-      "b became leader while a still claimed to lead. The cause is unknown.",
+      `${toldWin("b", { shownBy: "change" })} while a still claimed to lead. The cause is unknown.`,
     );
     expect(cardsOf(twoLeaders("leader", 3), 9_000)[0]?.sentence).toBe(
-      "b became leader while a still claimed to lead. The cause is unknown.",
+      `${toldWin("b", { shownBy: "change" })} while a still claimed to lead. The cause is unknown.`,
     );
   });
 
@@ -209,8 +215,8 @@ describe("the cause", () => {
       return cardsOf(cluster, 2_000)[0]?.sentence;
     };
 
-    expect(stepDown(5)).toBe("a, the leader, stepped down for the higher term 5. b was elected.");
-    expect(stepDown(4)).toBe("a, the leader, stepped down. The cause is unknown. b was elected.");
+    expect(stepDown(5)).toBe(`a, the leader, stepped down for the higher term 5. ${toldWin("b")}.`);
+    expect(stepDown(4)).toBe(`a, the leader, stepped down. The cause is unknown. ${toldWin("b")}.`);
   });
 
   it("of a lost majority are the nodes that were down", () => {

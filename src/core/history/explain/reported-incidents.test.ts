@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { leaderless } from "../../../../tests/support/core/rule-examples/example.ts";
+import { toldWin } from "../../../../tests/support/core/wins.ts";
 import { instant } from "../../base/index.ts";
 import { kindOf } from "../detect/incidents/index.ts";
 import type { Violation } from "../detect/violation.ts";
@@ -52,6 +53,6 @@ it("ends failed elections at the next win, and not at an old leader's return", (
   const group = { incidents: [incident], begin: at, end: incident.end };
   expect(incident.end).toBe(9_000);
   expect(kindOf(incident).sentence(incident, { now: won.begin, nameOf: String, group })).toBe(
-    "At least 10 elections in a row failed, though most nodes answered. Then b won term 30.",
+    `At least 10 elections in a row failed, though most nodes answered. Then ${toldWin("b", { term: 30 })}.`,
   );
 });

@@ -36,4 +36,3 @@ export {
   sentenceAfter,
 } from "./reasons.ts";
 export { noLeaderText, noLeaderTextOf } from "./no-leader-text.ts";
-export { createNarrator } from "./narrate.ts";

@@ -1,6 +1,7 @@
 /** Lectures in which overlapping faults make it easy to tell of something that never happened. */
 import { expect, it } from "vitest";
 import { shownIn } from "../../../support/app/exporter-runs.ts";
+import { toldWin } from "../../../support/core/wins.ts";
 import { endOf } from "../../laws/stream.ts";
 import { scoreClients } from "./client-lecture.ts";
 import { lateCauses } from "./judge-cards.ts";
@@ -30,7 +31,7 @@ it("lets the old list of a lone survivor undo no change of members", () => {
 it("tells of no election when a frozen leader wakes as its successor crashes", () => {
   const { cards } = shownIn(watch(91_019).page);
   expect(cards.at(-1)!.text).toBe(
-    "No leader for 2.9 s: n3 went down while it was leader. n1 asked for votes and was elected.",
+    `No leader for 2.9 s: n3 went down while it was leader. ${toldWin("n1", { hasAsked: true })}.`,
   );
 });
 

@@ -6,6 +6,7 @@ import {
   captureFrames,
   createClusterFixture,
 } from "../../../../../tests/support/core/index.ts";
+import { toldWin } from "../../../../../tests/support/core/wins.ts";
 import { incidentFigures } from "../../tell/figures/index.ts";
 import { incidentRow } from "../../tell/cards/index.ts";
 
@@ -105,10 +106,10 @@ describe("the capture", () => {
         (incident) => incidentRow(incident, { now: instant(74_000), nameOf: cluster.nameOf }).title,
       ),
     ).toEqual([
-      "node-1 won after 6.9 s or longer",
-      "node-3 won after 8.2 s",
-      "node-4 won after 6.4 s",
-      "node-3 won after 9.6 s",
+      toldWin("node-1", { took: "6.9 s or longer" }),
+      toldWin("node-3", { took: "8.2 s" }),
+      toldWin("node-4", { took: "6.4 s" }),
+      toldWin("node-3", { took: "9.6 s" }),
     ]);
 
     expect(
@@ -120,9 +121,9 @@ describe("the capture", () => {
     ).toEqual([
       "There was no leader when Raftglass started watching. " +
         "node-1 started an election after 2.1 s, then node-5, node-3, node-4 and node-2; " +
-        "node-1 won in round 2 or later.",
+        `${toldWin("node-1", { rounds: 2 })}.`,
       "node-1, the leader, went down. node-3 started an election after 2.8 s, " +
-        "then node-4, node-5 and node-2; node-3 won in round 2 or later.",
+        `then node-4, node-5 and node-2; ${toldWin("node-3", { rounds: 2 })}.`,
     ]);
   });
 

@@ -123,6 +123,8 @@ export interface MessageLosses {
 
 export interface SentenceContext extends GroupContext {
   readonly group: IncidentGroup;
+  /** The caller says who was elected, with more details, so the sentence leaves that out. */
+  readonly omitsWin?: boolean;
 }
 
 export interface IncidentStep {

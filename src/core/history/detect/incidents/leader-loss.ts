@@ -31,6 +31,7 @@ import {
 import type { NodeLoss } from "./members.ts";
 import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
 import type { LeaderLoss, LossRule } from "./role-end.ts";
+import { handoverText } from "./win-text.ts";
 
 /**
  * Whether this loss is what began the election, so that no earlier candidacy belongs to it. That
@@ -286,7 +287,7 @@ export function lossSummary(
   if (isProbable) return `${nameOf(uuid)}, the leader, was probably cut off.`;
   return transferredTo === undefined
     ? `${nameOf(uuid)}, the leader, ${LOSS_TEXTS[how]}.`
-    : `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}.`;
+    : `${handoverText(nameOf(uuid), nameOf(transferredTo))}.`;
 }
 
 export function lossSentence(lost: LeaderLoss, story: SentenceContext): string {

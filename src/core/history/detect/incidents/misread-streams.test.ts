@@ -9,6 +9,7 @@ import { createClusterFixture } from "../../../../../tests/support/core/index.ts
 import { incidentRow } from "../../tell/cards/index.ts";
 import type { Incident } from "./index.ts";
 import { parseRecording } from "../../../../../tests/support/core/parse-recording.ts";
+import { toldHandover, toldWin } from "../../../../../tests/support/core/wins.ts";
 
 function messagesOf(name: string) {
   const text = readFileSync(
@@ -52,7 +53,7 @@ describe("a member that only events name", () => {
     expect(lines.at(-1)).toBe("beta leads; 1 of 2 known nodes reachable, 1 down");
     expect(lines.filter((line) => /majority|tolerates|No leader/.test(line))).toEqual([]);
     expect(incidentsIn("ghost-majority")).toEqual([
-      "leader-change: alpha, the leader, went down. beta asked for votes and was elected. " +
+      `leader-change: alpha, the leader, went down. ${toldWin("beta", { hasAsked: true })}. ` +
         "How long there was no leader is not known.",
     ]);
   });
@@ -106,7 +107,7 @@ describe("a leader that fails before a long silence", () => {
       "1 of 3 voters down",
     ],
     [{ end: instant(1), cutOff: true }, "No leader for 1 ms or longer"],
-    [{ end: instant(0), winner: "b" }, "b won after 0 ms"],
+    [{ end: instant(0), winner: "b" }, toldWin("b", { took: "0 ms" })],
   ])("gives no title a length of 0 that was not seen: %j", (fields, title) => {
     const begun = { type: "leaderless", seq: 0, begin: instant(0), candidacies: [], rounds: 0 };
     expect(
@@ -118,8 +119,8 @@ describe("a leader that fails before a long silence", () => {
 describe("a leader that hands over", () => {
   it("is named with its successor, who was candidate before", () => {
     expect(incidentsIn("leadership-transfer")).toEqual([
-      "leaderless: node-1 handed the lead to node-3. node-3 started an election before that; " +
-        "node-3 won in the first round that was seen.",
+      `leaderless: ${toldHandover("node-1", "node-3")}. node-3 started an election before that; ` +
+        `${toldWin("node-3")}.`,
     ]);
   });
 });

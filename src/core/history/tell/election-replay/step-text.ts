@@ -16,6 +16,7 @@ import {
   deposalText,
   lossSummary,
   namesText,
+  shortWin,
 } from "../../detect/incidents/index.ts";
 import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
@@ -335,11 +336,13 @@ export function quote(details: string): string {
 
 function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContext): StepWording {
   const { state, nameOf } = context;
-  const label = `${nameOf(win.node)} leads`;
   const { before, after } = win;
+  const winner = nameOf(win.node);
+  const term = after?.raft?.term;
+  const label = shortWin({ winner });
   const wasWatched = before !== undefined && before.role !== "unknown" && !before.isStale;
   if (draft.campaign === undefined && (!wasWatched || after?.isFirstSight === true)) {
-    const headline = `${nameOf(win.node)} is seen to lead${termText("", after?.raft?.term)}.`;
+    const headline = `${shortWin({ winner, term, shownBy: "sight" })}.`;
     return {
       label,
       headline,
@@ -374,7 +377,7 @@ function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContex
 
   return {
     label,
-    headline: `${label}${termText("", win.after?.raft?.term)}.`,
+    headline: `${shortWin({ winner, term })}.`,
     explanation: sentences.filter(Boolean).join(" "),
   };
 }

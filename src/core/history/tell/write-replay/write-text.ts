@@ -21,7 +21,7 @@ import {
   share,
 } from "../../../stream/replicated-log/index.ts";
 import type { Split } from "../../../stream/splits/index.ts";
-import type { NameOfUuid } from "../../detect/incidents/index.ts";
+import { type NameOfUuid, shortWin } from "../../detect/incidents/index.ts";
 import type { WriteView } from "../election-replay/index.ts";
 import type { WriteState } from "./write-state.ts";
 import type { WriteDraft } from "./write-steps.ts";
@@ -198,7 +198,7 @@ export class WriteWording implements Record<
 
   elected(draft: WriteDraft): StepWords {
     const { term, hasEntry } = this.#state.won ?? {};
-    const wins = `${this.#names(draft)} wins term ${term}`;
+    const wins = shortWin({ winner: this.#names(draft), term });
     if (hasEntry === undefined) return plain(wins);
     return hasEntry
       ? plain(`${wins} with it`, "A leader keeps all of its entries.")

@@ -14,6 +14,7 @@ import {
   lastBy,
 } from "../../logs/index.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
+import { winSentence, CAUSE_UNKNOWN } from "../../../../core/history/detect/incidents/index.ts";
 import type { Report, ReportElection, ReportEvent, Place } from "../report.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { timeOf } from "./status-phrases.ts";
@@ -196,9 +197,8 @@ function joinRestarts(
 /** The paragraph for a win. A winner that was only heard of may have been elected long before. */
 function describeWin(election: ReportElection, report: Report): AnswerParagraph {
   const { at, term, winner, firstSeen, evidence } = election;
-  if (!firstSeen) return describeElection(election, report);
-  const inTerm = term === undefined ? "" : ` in term ${term}`;
-  const sentence = `${winner} was leader${inTerm}, since this time or earlier.`;
+  if (!firstSeen || winner === undefined) return describeElection(election, report);
+  const sentence = winSentence({ winner, term, shownBy: "sight" });
   return { at, sentences: [sentence, reasonText(election, at, report)], places: evidence };
 }
 
@@ -219,23 +219,22 @@ function describeElection(
   report: Report,
   news?: string,
 ): AnswerParagraph {
-  const { at, term, candidates, votes, winner, reason, evidence } = election;
+  const { at, term, candidates, votes, winner, rounds, reason, evidence } = election;
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const voters = votes
     .filter((vote) => vote.granted && vote.for === winner)
     .map(({ from }) => from);
-  const withVotes = voters.length === 0 ? "" : `, with the votes of ${voters.join(", ")}`;
   const stood = candidates.length === 0 ? "" : ` Candidates: ${candidates.join(", ")}.`;
 
   const result =
     winner === undefined
       ? `${news ?? `No winner was logged${inTerm}.`}${stood}`
-      : // A template would keep its parts, which take four times the memory.
-        [winner, " won", inTerm, withVotes, "."].join("");
+      : winSentence({ winner, term, voters, rounds });
 
   // A row stands under the time of its first sentence.
   if (!report.isOfLogs || reason === startText(election)) {
-    const sentences = reason === "" ? [result] : [reason, result];
+    const inOrder = reason === CAUSE_UNKNOWN ? [result, reason] : [reason, result];
+    const sentences = reason === "" ? [result] : inOrder;
     if (election.isCauseOlder) sentences.push("The leader may have been lost before this time.");
     return { at: election.causedAt ?? at, sentences, places: evidence };
   }

@@ -140,10 +140,12 @@ function observedElections(
           granted: vote.granted,
         })),
         winner: winner && nameOf(winner),
+        ...(incident.type === "leaderless" && { rounds: incident.rounds }),
         ...(lost && incident.beganUnseen && { isCauseOlder: true }),
         reason: kindOf(incident).sentence(incident, {
           now: end ?? begin,
           isSilent: true,
+          omitsWin: true,
           nameOf,
           group,
         }),

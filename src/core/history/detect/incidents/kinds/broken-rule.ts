@@ -2,6 +2,7 @@
 import { RAFT_PAPER, type Violation, evidenceText } from "../../violation.ts";
 import type { IncidentBase, IncidentKind, SentenceContext } from "../incident.ts";
 import type { Leadership } from "../leaderships.ts";
+import { winSentence } from "../win-text.ts";
 
 interface BrokenRuleIncident extends IncidentBase {
   readonly type: "broken-rule";
@@ -32,6 +33,6 @@ function sentence({ violation, endedBy }: BrokenRuleIncident, { nameOf }: Senten
   if (endedBy === undefined) return violation.sentence;
   // The proof has one message for each election, and stops when there are enough of them.
   const failed = `At least ${violation.proof.length} elections in a row failed`;
-  const term = endedBy.term === undefined ? "" : ` term ${endedBy.term}`;
-  return `${failed}, though most nodes answered. Then ${nameOf(endedBy.uuid)} won${term}.`;
+  const win = winSentence({ winner: nameOf(endedBy.uuid), term: endedBy.term });
+  return `${failed}, though most nodes answered. Then ${win}`;
 }

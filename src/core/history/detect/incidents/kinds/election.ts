@@ -2,7 +2,7 @@
 import { instant } from "../../../../base/index.ts";
 import type { Explanation } from "../../../../stream/protocol/index.ts";
 import type { IncidentBase, IncidentKind, RankedStep } from "../incident.ts";
-import { namesText } from "../phrases.ts";
+import { shortWin, winSentence, winTitle } from "../win-text.ts";
 
 interface ElectionIncident extends IncidentBase {
   readonly type: "election";
@@ -20,14 +20,13 @@ export const ELECTION: IncidentKind<ElectionIncident> = {
   severity: "news",
   title({ winner, explanations: [{ before, firstSeen }] }) {
     if (winner === undefined) return "Election, winner not known";
-    if (firstSeen) return `${winner} seen to lead`;
-    if (before === undefined) return `${winner} elected`;
-    return winner === before ? `${winner} elected again` : `${winner} replaced ${before}`;
+    return winTitle({ winner, shownBy: firstSeen ? "sight" : undefined }, before);
   },
   sentence: ({ explanations: [explanation] }) => electionSentence(explanation),
   steps({ begin, winner, explanations: [{ term, until, candidates, voters, firstSeen }] }) {
     if (firstSeen && winner !== undefined) {
-      return [{ at: begin, status: "leader", text: `${winner} is seen to lead`, node: winner }];
+      const text = shortWin({ winner, shownBy: "sight" });
+      return [{ at: begin, status: "leader", text, node: winner }];
     }
 
     const stands = `starts an election${term === undefined ? "" : `, term ${term}`}`;
@@ -36,8 +35,7 @@ export const ELECTION: IncidentKind<ElectionIncident> = {
     });
     if (winner === undefined || until === undefined) return steps;
 
-    const votes = voters.length === 0 ? "" : `, with the votes of ${namesText(voters)}`;
-    const text = `${winner} becomes leader${votes}`;
+    const text = shortWin({ winner, shownBy: "change", voters });
     return [...steps, { at: instant(until), status: "leader", text, node: winner }];
   },
 };
@@ -60,12 +58,11 @@ export function electionIncident(explanation: Explanation): ElectionIncident {
  */
 export function electionSentence(first: Explanation, last = first, beginsWithLoss = false): string {
   const { reason = "", confidence } = first;
-  const inTerm = last.term === undefined ? "" : ` in term ${last.term}`;
-  const won = last.firstSeen
-    ? `was seen to lead${inTerm}; it won then or earlier`
-    : `was elected${inTerm}`;
+  const { node: winner, term, firstSeen } = last;
   const outcome =
-    last.node === undefined ? `No winner was logged${inTerm}.` : `${last.node} ${won}.`;
+    winner === undefined
+      ? `No winner was logged${term === undefined ? "" : ` in term ${term}`}.`
+      : winSentence({ winner, term, shownBy: firstSeen ? "sight" : undefined });
   if (confidence === "unknown" || reason === "") return `${outcome} ${reason}`.trim();
   return beginsWithLoss ? `${reason} ${outcome}` : `${outcome} Reason for the election: ${reason}`;
 }

@@ -5,6 +5,7 @@
 import type { IncidentKind, RankedStep } from "../incident.ts";
 import { lossSteps, lossSummary } from "../leader-loss.ts";
 import type { LeaderChangeIncident } from "../leaderless-detector.ts";
+import { shortWin, winSentence } from "../win-text.ts";
 import { candidacySteps } from "./leaderless.ts";
 
 declare module "../incident.ts" {
@@ -16,16 +17,20 @@ declare module "../incident.ts" {
 export const LEADER_CHANGE: IncidentKind<LeaderChangeIncident> = {
   severity: "outage",
   title: () => "Leader changed",
-  sentence(incident, { nameOf }) {
-    const name = nameOf(incident.winner);
+  sentence(incident, { nameOf, omitsWin }) {
+    const winner = nameOf(incident.winner);
+    const win = omitsWin ? "" : `${winSentence({ winner, hasAsked: true })} `;
     const outcome = wasElected(incident)
-      ? `${name} asked for votes and was elected. How long there was no leader is not known.`
-      : `Then ${name} led. How long there was none is not known.`;
+      ? `${win}How long there was no leader is not known.`
+      : `Then ${winner} led. How long there was none is not known.`;
     return `${lossSummary(incident.lost, nameOf)} ${outcome}`;
   },
   steps(incident, { nameOf }) {
     const { lost, begin: at, winner: node } = incident;
-    const text = `${nameOf(node)} ${wasElected(incident) ? "becomes leader" : "is seen to lead"}`;
+    const text = shortWin({
+      winner: nameOf(node),
+      shownBy: wasElected(incident) ? "change" : "sight",
+    });
     const won: RankedStep = { at, status: "leader", text, rank: 3, node };
     // Leave out the step for a leader that went silent: we don't know when its silence began.
     const isLate = lost.how === "stopped answering" || lost.how === "fell silent";

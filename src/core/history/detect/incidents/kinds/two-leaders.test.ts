@@ -4,6 +4,7 @@ import { read } from "../../../../../../tests/support/core/composed-fixture.ts";
 import { instant } from "../../../../base/index.ts";
 import { episodeSentence, episodeTitle } from "../../../tell/cards/index.ts";
 import { createClusterFixture } from "../../../../../../tests/support/core/index.ts";
+import { toldWin } from "../../../../../../tests/support/core/wins.ts";
 
 type RoleReport = readonly [at: number, uuid: string, state: string, term: number];
 
@@ -37,7 +38,7 @@ it("tells of a leader that returns, unless it steps down in the same moment", ()
       [stepsDownAt, "a", "follower", 2],
     );
 
-  const crash = "No leader for 1.0 s: a went down while it was leader. b was elected.";
+  const crash = `No leader for 1.0 s: a went down while it was leader. ${toldWin("b")}.`;
   expect(cards(9_000.2)).toEqual([crash]);
   expect(cards(9_040)).toEqual([
     `${crash} a came back and still claimed to lead, though b led by then.`,

@@ -3,6 +3,7 @@ import type { IncidentBase, IncidentKind } from "../incident.ts";
 import { lossSentence } from "../leader-loss.ts";
 import { CAUSE_UNKNOWN } from "../phrases.ts";
 import type { LeaderLoss } from "../role-end.ts";
+import { winSentence } from "../win-text.ts";
 
 interface WinIncident extends IncidentBase {
   readonly type: "win";
@@ -19,9 +20,14 @@ declare module "../incident.ts" {
 export const WIN: IncidentKind<WinIncident> = {
   severity: "outage",
   title: () => "Leader elected",
-  sentence: ({ winner, lost }, story) =>
-    lost === undefined
-      ? `${story.nameOf(winner)} became leader. ${CAUSE_UNKNOWN}`
-      : `${lossSentence(lost, story)} ${story.nameOf(winner)} was elected.`,
+  sentence({ winner, lost }, story) {
+    const cause = lost === undefined ? CAUSE_UNKNOWN : lossSentence(lost, story);
+    if (story.omitsWin) return cause;
+
+    const name = story.nameOf(winner);
+    return lost === undefined
+      ? `${winSentence({ winner: name, shownBy: "change" })} ${cause}`
+      : `${cause} ${winSentence({ winner: name })}`;
+  },
   wasElected: () => true,
 };

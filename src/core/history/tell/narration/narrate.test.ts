@@ -1,8 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../base/index.ts";
-import { EMPTY_CLUSTER, apply, closeDraft, openDraft, markStale } from "../cluster/index.ts";
-import { type Message, decode } from "../protocol/index.ts";
-import { captureFrames } from "../../../../tests/support/core/index.ts";
+import { instant } from "../../../base/index.ts";
+import {
+  EMPTY_CLUSTER,
+  apply,
+  closeDraft,
+  openDraft,
+  markStale,
+} from "../../../stream/cluster/index.ts";
+import { type Message, decode } from "../../../stream/protocol/index.ts";
+import { captureFrames } from "../../../../../tests/support/core/index.ts";
+import { toldWin } from "../../../../../tests/support/core/wins.ts";
 import { type Narration, createNarrator } from "./narrate.ts";
 
 type Said = readonly [seconds: number, message: Message | "reconnected"];
@@ -67,13 +74,13 @@ describe("the capture", () => {
   it("describes its first election and its three failovers, with names and durations", () => {
     const leadership = narrated(said).filter((sentence) => sentence.isAboutLeadership);
     expect(leadership.map((sentence) => sentence.text)).toEqual([
-      "node-1 became leader",
+      toldWin("node-1", { shownBy: "change" }),
       "node-1 went down, it was leader",
-      "node-3 became leader, 8.2 s after node-1 went down",
+      `${toldWin("node-3", { shownBy: "change" })}, 8.2 s after node-1 went down`,
       "node-3 went down, it was leader",
-      "node-4 became leader, 6.4 s after node-3 went down",
+      `${toldWin("node-4", { shownBy: "change" })}, 6.4 s after node-3 went down`,
       "node-4 went down, it was leader",
-      "node-3 became leader, 9.6 s after node-4 went down",
+      `${toldWin("node-3", { shownBy: "change" })}, 9.6 s after node-4 went down`,
     ]);
   });
 
@@ -100,7 +107,7 @@ describe("a change of leaders", () => {
     ).toEqual([
       ...START,
       "node-1 stepped down, now follower",
-      "node-2 became leader, 1.4 s after node-1 stepped down",
+      `${toldWin("node-2", { shownBy: "change" })}, 1.4 s after node-1 stepped down`,
     ]);
   });
 
@@ -113,9 +120,9 @@ describe("a change of leaders", () => {
 
     expect(texts(...late, [600, change("node-3", "leader")])).toEqual([
       ...START,
-      "node-2 became leader",
+      toldWin("node-2", { shownBy: "change" }),
       "node-1 stepped down, now follower",
-      "node-3 became leader",
+      toldWin("node-3", { shownBy: "change" }),
     ]);
   });
 
@@ -127,19 +134,22 @@ describe("a change of leaders", () => {
     ];
     expect(
       texts(...late, [10, change("node-2", "inactive")], [12, change("node-1", "leader")]).at(-1),
-    ).toBe("node-1 became leader, 2.0 s after node-2 went down");
+    ).toBe(`${toldWin("node-1", { shownBy: "change" })}, 2.0 s after node-2 went down`);
   });
 
   it("says how a leader was lost that left", () => {
     expect(
       texts([0, trio], [1, removal("node-1")], [2.5, change("node-3", "leader")]).slice(3),
-    ).toEqual(["node-1 left the cluster", "node-3 became leader, 1.5 s after node-1 left"]);
+    ).toEqual([
+      "node-1 left the cluster",
+      `${toldWin("node-3", { shownBy: "change" })}, 1.5 s after node-1 left`,
+    ]);
   });
 
   it("says “it” of a leader that is elected again, and not of another with the same name", () => {
     const down = change("node-1", "inactive");
     expect(texts([0, trio], [1, down], [3, change("node-1", "leader")]).at(-1)).toBe(
-      "node-1 became leader, 2.0 s after it went down",
+      `${toldWin("node-1", { shownBy: "change" })}, 2.0 s after it went down`,
     );
 
     const twin: Message = {
@@ -149,7 +159,7 @@ describe("a change of leaders", () => {
     };
 
     expect(texts([0, trio], [1, down], [3, twin]).at(-1)).toBe(
-      "node-2 is now called node-1#2; node-1#2 became leader, 2.0 s after node-1 went down",
+      `node-2 is now called node-1#2; ${toldWin("node-1#2", { shownBy: "change" })}, 2.0 s after node-1 went down`,
     );
   });
 
@@ -165,7 +175,9 @@ describe("a change of leaders", () => {
     for (const nodes of [others, others.toReversed()]) {
       const lines = texts([0, trio], [1, swapped(...nodes, ["node-3", "follower"])]).slice(3);
       expect(lines).toHaveLength(2);
-      expect(lines.some((text) => text.startsWith("node-2 became leader"))).toBe(true);
+      expect(lines.some((text) => text.startsWith(toldWin("node-2", { shownBy: "change" })))).toBe(
+        true,
+      );
       expect(lines).toContain("node-1 stepped down, now follower");
     }
   });

@@ -3,7 +3,7 @@
  * narrator remembers how the last leader was lost, so that it can say "b became leader, 1.2 s after
  * a went down".
  */
-import { type Instant, since, formatDuration } from "../../base/index.ts";
+import { type Instant, since, formatDuration } from "../../../base/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -13,8 +13,9 @@ import {
   isUnreachable,
   nameOf,
   hasSameStatus,
-} from "../cluster/index.ts";
-import { followsLeader } from "../protocol/index.ts";
+} from "../../../stream/cluster/index.ts";
+import { followsLeader } from "../../../stream/protocol/index.ts";
+import { longWin, shortWin } from "../../detect/incidents/index.ts";
 
 export interface Narration {
   readonly text: string;
@@ -105,7 +106,9 @@ export function createNarrator(): Narrator {
 
     // If its role was unknown, the node may have led all along, so don't say “became leader”.
     const isFound = before.role === "unknown" && !before.isInactive && loss === undefined;
-    const text = isFound ? `${name} leads` : `${name} became leader${cause(at, after)}`;
+    const text = isFound
+      ? shortWin({ winner: name })
+      : longWin({ winner: name, shownBy: "change" }) + cause(at, after);
     return { text, isAboutLeadership: true };
   };
 

@@ -1,0 +1,1 @@
+export { createNarrator } from "./narrate.ts";
