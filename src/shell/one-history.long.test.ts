@@ -18,14 +18,7 @@ import { cardSentence, incidentCards } from "../app/incidents/cards/incident-car
 import { sessionHistory } from "../app/store/index.ts";
 import { shortOrLong } from "../../tests/support/core/long.ts";
 import { parseRecording } from "../../tests/support/core/parse-recording.ts";
-import {
-  pattern,
-  toldHandover,
-  toldSight,
-  toldStep,
-  toldWin,
-  winSource,
-} from "../../tests/support/core/wins.ts";
+import { pattern, toldSight, toldStep, toldWin, winSource } from "../../tests/support/core/wins.ts";
 
 function opened(lines: LogLines) {
   const logs = readLines(lines);
@@ -167,7 +160,7 @@ describe("the card of logs", () => {
     });
 
     expect(said.at(-1)).toBe(
-      `No leader for 200 ms or longer: ${toldHandover("a", "b")}. ${toldWin("b", { term: 3 })}.`,
+      `No leader for 200 ms or longer: a handed the lead to b. ${toldWin("b", { term: 3 })}.`,
     );
     expect(cards.at(-1)).toMatchObject({ begin: 60_500, end: 60_700 });
     expect(episodeExplanations(cards.at(-1)!)[0]?.evidence).toEqual([{ file: "a.log", line: 2 }]);

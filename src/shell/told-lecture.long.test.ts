@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replaysIn, shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { plainExporter, readRecording } from "../../tests/support/app/told-sentences.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
+import { toldWin, toldStep } from "../../tests/support/core/wins.ts";
 import { lostWriteCards } from "../app/incidents/cards/lost-write-cards.ts";
 import { singlesOf } from "../app/slow-motion/folding.ts";
 import { openPlayhead } from "../app/playback/past-playhead.ts";
@@ -86,7 +86,7 @@ it("tells none of a cut-off member's campaigns, and keeps its single steps", () 
     "Term 26: nobody wins",
     "host-1 asks for votes in term 27",
     "2 nodes vote yes",
-    "host-1 leads",
+    toldStep("host-1"),
   ]);
   expect(steps?.map(({ label }) => label)).toContain("host-4 tries again");
   expect(singlesOf(folded)).toEqual(steps);

@@ -1,6 +1,7 @@
 /** Real elections in their folded steps, and the way between those and the single steps. */
 import { expect, test } from "vitest";
 import { replaysIn, watchRun } from "../../../tests/support/app/exporter-runs.ts";
+import { toldStep } from "../../../tests/support/core/wins.ts";
 import { requireValue } from "../../core/base/index.ts";
 import { foldAround, singlesOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
 
@@ -20,7 +21,7 @@ test("an election of five pfsd daemons has seven steps", { tags: "long" }, () =>
     "Term 2: nobody wins",
     "host-4 asks for votes in term 3",
     "2 nodes vote yes",
-    "host-4 leads",
+    toldStep("host-4"),
   ]);
   expect(sentences[3]).toContain("pfsd’s followers refuse until they time out");
 });

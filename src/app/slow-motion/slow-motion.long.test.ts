@@ -116,7 +116,7 @@ describe("causal order", () => {
     ["the win before the messages", [stands, wins, vote, request]],
   ])("holds with %s", (_, messages) => {
     const { labels } = afterCrash("b c", 1, messages);
-    expect(labels.slice(1)).toEqual(["b is a candidate", "b asks c", "c votes yes", "b leads"]);
+    expect(labels.slice(1)).toEqual(["b is a candidate", "b asks c", "c votes yes", toldStep("b")]);
   });
 
   test("beyond five voters, equal answers share a step", () => {
@@ -127,7 +127,12 @@ describe("causal order", () => {
       ...voters.map((voter) => reply(voter, "b", 2, voter !== "d")),
       wins,
     ]);
-    expect(labels.slice(2)).toEqual(["b asks 5 nodes", "d refuses", "4 nodes vote yes", "b leads"]);
+    expect(labels.slice(2)).toEqual([
+      "b asks 5 nodes",
+      "d refuses",
+      "4 nodes vote yes",
+      toldStep("b"),
+    ]);
     expect(tallies.at(-1)).toBe("5 of 7 votes");
   });
 
@@ -154,7 +159,7 @@ describe("causal order", () => {
 
   test("a role that is reported before its term is one candidacy", () => {
     const { labels, terms } = afterCrash("b c", 1, [change("b", "candidate", 1), stands, wins]);
-    expect(labels).toEqual(["a goes down", "b is a candidate", "b leads"]);
+    expect(labels).toEqual(["a goes down", "b is a candidate", toldStep("b")]);
     expect(terms.at(-1)).toBe("Term 2: won in 20 ms");
   });
 
@@ -170,13 +175,13 @@ describe("causal order", () => {
   test("the middle of a very long election is left out, and a note says so", () => {
     const attempts = Array.from({ length: 300 }, (_, n) => change("b", "candidate", n + 2));
     const { steps, notes } = afterCrash("b c", 1, [...attempts, change("b", "leader", 301)]);
-    expect(steps.at(199)?.label).toBe("b leads");
+    expect(steps.at(199)?.label).toBe(toldStep("b"));
     expect(notes).toEqual(["After single step 50, 102 steps are left out."]);
   });
 
   test("a winner has won although a lone candidate is terms ahead", () => {
     const { page, labels } = afterCrash("b c d e", 1, [change("e", "candidate", 9), stands, wins]);
-    expect(labels.at(-1)).toBe("b leads");
+    expect(labels.at(-1)).toBe(toldStep("b"));
     expect(shownIn(page).cards[0]?.text).toContain(toldWin("b", { hasAsked: true }));
   });
 });
@@ -276,7 +281,7 @@ describe("without terms or payloads", () => {
   test("no candidate is invented", () => {
     expect(afterCrash("b c", undefined, [wins]).sentences).toEqual([
       "a goes down. It was the leader.",
-      "b leads. No messages were reported.",
+      `${toldStep("b")}. No messages were reported.`,
     ]);
   });
 });
@@ -293,7 +298,7 @@ test("what happened in a gap has no steps", () => {
   send(15_000, change("n1", "candidate", 2));
   send(15_100, change("n1", "leader", 2));
   const { labels, sentences } = told(page.live);
-  expect(labels).toEqual(["A gap in the stream", "n1 is a candidate", "n1 leads"]);
+  expect(labels).toEqual(["A gap in the stream", "n1 is a candidate", toldStep("n1")]);
   expect(sentences[0]).toContain("Afterwards n2 is down, and n0 no longer leads.");
 });
 

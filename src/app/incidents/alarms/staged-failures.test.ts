@@ -60,7 +60,9 @@ it.each([1, 2, 3, 17])("raises none with --nodes %i", { tags: "long" }, (nodes) 
 
 it("has elected a new leader after 15 s, and alarms when the simulation itself is gone", () => {
   const { cards, alarms, pass, environment } = watchFor(15, 5, 1);
-  expect(cards).toEqual([expect.stringMatching(/^No leader for .* elected/)]);
+  expect(cards).toEqual([
+    expect.stringMatching(pattern`^No leader for ${winSource(".*", { hasAsked: true })}`),
+  ]);
   environment.socket.send = () => undefined;
   pass(60);
   expect(alarms()).toEqual(["gap"]);

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { watchLog } from "../../../../../tests/support/app/watched-log.ts";
 import { split } from "../../../../../tests/support/core/rule-examples/example.ts";
+import { toldStep } from "../../../../../tests/support/core/wins.ts";
 import { instant } from "../../../base/index.ts";
 import type { Message } from "../../../stream/protocol/index.ts";
 import type { Election } from "../../explain/index.ts";
@@ -60,7 +61,7 @@ it("puts a candidacy before its request, and the deciding vote before the win", 
     "b is a candidate",
     "b asks c",
     "c votes yes",
-    "b leads",
+    toldStep("b"),
   ]);
 });
 
