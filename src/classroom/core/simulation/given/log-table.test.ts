@@ -234,3 +234,41 @@ test.each(PAIR_FORMS)("entries such as %s are refused", (form) => {
     }
   }
 });
+
+test.each([
+  ["a: 1 -> 3\nb: 1", "a: 1 3\nb: 1"],
+  ["a: 1-1-1-4\nb: 1-2\nc: 1-1\nd: -", "a: 1 1 1 4\nb: 1 2\nc: 1 1\nd: -"],
+  [
+    "node-1 1-1-4 (crashed)\nnode-2 1-1\nnode-3 -",
+    "node-1: 1 1 4 (crashed)\nnode-2: 1 1\nnode-3: -",
+  ],
+  ["a 1 -> 1 -> 4\nb 1 -> 1\nc 1", "a: 1 1 4\nb: 1 1\nc: 1"],
+  ["Server 1 - 3\nServer 2 - 3 3", "Server 1: 3\nServer 2: 3 3"],
+  ["Lecture 1-5-24\na: 1 1\nb: 1", "a: 1 1\nb: 1"],
+  ["Lecture 3-7\na: 1 1\nb: 1", "a: 1 1\nb: 1"],
+])("signs between the terms of %j are read", (text, logs) => {
+  expect(read(text)).toBe(logs);
+});
+
+test.each([
+  "a: 1-3\nb: 1",
+  "a: 1 - 3\nb: 1",
+  "a 1-3\nb 1-3",
+  "a 1–3\nb 1–3",
+  "a: [1-3]\nb: 1",
+  "a: 1 1-3\nb: 1",
+  "leader: 1-3\na: 1",
+  "Ann: 1-3\nBob: 1",
+  "a: 1-3-3\nb: 1-3",
+])("the range in %j is refused by name", (text) => {
+  expect(read(text)).toMatch(/"\[?1-3\]?" could be a range/);
+});
+
+test.each([
+  "index 1 2 3 4 5\na 1 - 1 - 4\nb 1 - 1 - 4",
+  "a: 1 1 - 4\nb: 1 - 1 - 4",
+  "a: 1->1, 2->1, 3->4\nb: 1->1",
+  "1 -> 1 -> 4\n2 -> 1 -> 4",
+])("the signs in %j may mean something else, and are refused", (text) => {
+  expect(read(text)).toContain(FORM);
+});

@@ -10,6 +10,7 @@ import {
 } from "../inputs/given-logs.ts";
 import { MAX_VOTERS } from "../inputs/setup.ts";
 import { findDoubts } from "./doubts.ts";
+import { RANGE } from "./joined-terms.ts";
 import { NO_ENTRY, type ServerCells, type TableLayout, layOut } from "./table-layout.ts";
 import { tableLinesIn } from "./table-lines.ts";
 
@@ -103,6 +104,13 @@ function termsIn(
 
   const terms: number[] = [];
   for (const [at, entry] of entries.entries()) {
+    if (RANGE.test(entry.text)) {
+      const quote = entry.text.slice(0, QUOTED_LETTERS);
+      return fail(
+        `Line ${entry.line}: "${quote}" could be a range or a pair. Write out each term.`,
+      );
+    }
+
     const term = NO_ENTRY.test(entry.text)
       ? fail(`entry ${at + 1} is missing, but a log has no gaps.`)
       : termOf(entry.text);

@@ -1,4 +1,5 @@
 /** Rewrites the ways in which people type a name and its terms as "a: 1 1 2" or "a 1 1 2". */
+import { withoutChains } from "./joined-terms.ts";
 
 /** A remark, such as "(crashed)". "(a)" is a name, and "(1, 2)" a mistake. */
 export const REMARK = /\((\p{L}{2}[^()]*)\)/gu;
@@ -16,7 +17,7 @@ const SPACED_LIST = /^([^\t|;,":]*[^\s|;,":]) +(\d+ *([\t|;,])(?: *\d+ *\3)* *\d
 const CELLS = /^[^\t|;,:]*(?<! \d+)[\t|;,] *(?:\d+ *(?:[\t|;,]|$)|$)|[\t|;,]{2}/;
 
 export function plainLines(lines: readonly string[]): readonly string[] {
-  const plain = lines.map((line) => withPlainSigns(withPlainRemarks(withoutMarkup(line))));
+  const plain = withoutChains(lines.map(withoutMarkup).map(withPlainRemarks)).map(withPlainSigns);
   const named = plain.filter((line) => /^\W*\p{L}/u.test(line));
 
   // Among rows of cells, "Server 1,1,2" is one too.

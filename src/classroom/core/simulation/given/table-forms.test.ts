@@ -237,3 +237,24 @@ test.each(AFTER_NAME)("a name and its terms are read with %j between them", (sig
   );
   expect(misread(rounds)).toEqual([]);
 });
+
+test.each([" -> ", "->", " → ", " => ", " - ", "-", " – "])(
+  "terms are read with %j between them",
+  (by) => {
+    const random = new RandomGenerator(6);
+    const rounds = [": ", ":", " ", " = ", " -> ", " - "].flatMap((sign) =>
+      TYPED_NAMINGS.flatMap((naming) =>
+        [1, 2, 3, 4].map(() => {
+          // Logs of two entries could be ranges.
+          const logs = randomLogs(random).map((log) => (log.length > 0 ? [1, 1, ...log] : log));
+          const names = logs.map((_, server) => naming(server));
+          const text = logs
+            .map((log, at) => `${names[at]}${sign}${log.join(by) || "-"}`)
+            .join("\n");
+          return { text, cluster: { names, logs }, table: readLogTable(text) };
+        }),
+      ),
+    );
+    expect(misread(rounds)).toEqual([]);
+  },
+);

@@ -1,6 +1,7 @@
 /** Finds a table's title, its indexes, and the cells of each server, in a row or in a column. */
 import { type Result, fail, ok } from "../../../../core/base/index.ts";
 import { GIVEN_LIMITS } from "../inputs/given-logs.ts";
+import { RANGE } from "./joined-terms.ts";
 import { REMARK, TERM_IN_NAME } from "./plain-lines.ts";
 import { type TableLine, WORD, cutAtSeparator } from "./table-lines.ts";
 
@@ -48,7 +49,7 @@ const PROSE = /\p{L}{2} \p{L}.*\?$|^(?:\p{L}+[.,]? ){2,}(?!empty|none)\p{L}+\.?$
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
 const isEntry = (text: string): boolean =>
-  /^[[({]?\d[\d\s,;)\]}]*$/.test(text) || NO_ENTRY.test(text);
+  /^[[({]?\d[\d\s,;)\]}]*$/.test(text) || RANGE.test(text) || NO_ENTRY.test(text);
 
 const hasColon = ({ cells }: TableLine): boolean => cells[0]?.endsWith(":") === true;
 
@@ -134,7 +135,7 @@ function isTitle(line: TableLine, all: readonly TableLine[]): boolean {
   if (all.some(({ cells }) => areAlike(first, cells[0] ?? ""))) return false;
   if (areAlike(`${name} ${entries[0]?.text}`, rowOf(last).name)) return false;
 
-  const terms = entries.filter(({ text }) => isNumber(text)).length;
+  const terms = entries.filter(({ text }) => isNumber(text) || RANGE.test(text)).length;
   if (terms > 1 || name === "" || INDEX_LABEL.test(name)) return false;
   if (terms === 1 && /^leader$/i.test(name)) return false;
 
