@@ -32,6 +32,8 @@ export interface StepDraft {
   /** Steps are sorted by this: the number of a record, or a fraction beside it. */
   position: number;
   readonly campaign?: Campaign | undefined;
+  /** It is of a campaign from well before the leader's loss, which it brought about. */
+  isEarlyCause?: true;
   readonly changes: ChangeRecord[];
   readonly messages: readonly MessageRecord[];
   /**
@@ -72,11 +74,13 @@ export function orderSteps(
 
   // Leave out the campaigns from when the old leader still worked: they are not of this election.
   const ledUntil = span.isFromCause ? span.from : ((loss && goneSince(loss)) ?? -Infinity);
+  const isEarly = (each: Campaign): boolean =>
+    each !== winning && each.first.at < ledUntil - LATE_REPORT_MS;
   const campaigns = all.filter(
     (each) =>
       each === winning ||
       (isInTime(each.first) &&
-        each.first.at >= ledUntil - LATE_REPORT_MS &&
+        (!isEarly(each) || hasEndedTerm(each, records, span)) &&
         !isLeftOver(each, records, span)),
   );
 
@@ -89,6 +93,8 @@ export function orderSteps(
       campaign === winning && round === 0 ? true : isInTime(request),
     );
   });
+
+  for (const each of drafts) if (each.campaign && isEarly(each.campaign)) each.isEarlyCause = true;
 
   putOwnVotesFirst(drafts);
   drafts.push(...draftOtherMessages(records, campaigns, span, isInTime));
@@ -111,6 +117,21 @@ export function orderSteps(
     drafts.toSorted((a, b) => a.position - b.position),
     loss,
   );
+}
+
+/**
+ * Whether a campaign ended the term of a leader that gave way to a higher one: it began that term,
+ * or drew voters out of the leader's.
+ */
+function hasEndedTerm(
+  { term, isPreVote, answers }: Campaign,
+  { leader }: ElectionRecords,
+  { lost }: Election,
+): boolean {
+  const higherTerm = lost?.deposedBy?.term ?? lost?.higherTerm;
+  if (isPreVote || term === undefined || higherTerm === undefined) return false;
+  if (term > higherTerm || term <= (leader?.raft?.term ?? Infinity)) return false;
+  return term === higherTerm || answers.some(({ reply }) => reply.term === term);
 }
 
 /**
@@ -146,7 +167,8 @@ function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): re
   const cause = drafts.findIndex(({ kind, changes }) => kind === "role" && changes[0] === loss);
   const lostAt = (loss && !loss.after?.deposedBy && goneSince(loss)) || -Infinity;
   const first = drafts.findIndex(
-    ({ campaign }) => campaign !== undefined && campaign.first.at >= lostAt - LATE_REPORT_MS,
+    ({ campaign, isEarlyCause }) =>
+      campaign !== undefined && !isEarlyCause && campaign.first.at >= lostAt - LATE_REPORT_MS,
   );
   if (first >= 0 && cause > first) {
     const moved = drafts.splice(cause, 1);
@@ -160,7 +182,7 @@ function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): re
  * count the order before this move.
  */
 export function withDeposerFirst(drafts: readonly StepDraft[]): readonly StepDraft[] {
-  const first = drafts.findIndex(({ campaign }) => campaign !== undefined);
+  const first = drafts.findIndex(({ campaign, isEarlyCause }) => campaign && !isEarlyCause);
   const { campaign } = drafts[first] ?? {};
   const place = drafts.findIndex(({ kind, changes: [change] }, index) => {
     const by = change?.before?.role === "leader" ? change.after?.deposedBy : undefined;

@@ -257,7 +257,9 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
     kind: kind === "silent" || kind === "candidacy" || kind === "win" ? "role" : kind,
     at: first.at,
     offset: offsetOf(first),
-    ...(isFromHindsight(kind, first.at, context.span) && { isUnnumbered: true }),
+    ...((draft.isEarlyCause ?? isFromHindsight(kind, first.at, context.span)) && {
+      isUnnumbered: true,
+    }),
     ...(answers.length === 1 && waited >= 0 && { waited }),
     cluster: context.state.cluster,
     changes: changes
