@@ -17,12 +17,14 @@ export function sumUpBurst(
 
   const kinds = Array.from(
     { length: last - index + 1 },
-    (_, n) => nameIn(write.logs, { index: index + n, term })?.kind ?? "write",
+    (_, n) => nameIn(write.logs, { index: index + n, term })?.kind,
   );
-  const count = kinds.filter((kind) => kind === "write").length;
+  // An entry of an unknown kind may be a change of members.
+  const areKnown = !kinds.includes(undefined);
+  const count = kinds.filter((kind) => !areKnown || kind === "write").length;
   if (count < 2) return undefined;
 
-  const label = text.burst(count, index, last);
+  const label = areKnown ? text.burst(count, index, last) : text.burstOfEntries(count, index, last);
   return {
     ...end,
     write: { ...write, caption: { lead: "", rest: "" } },

@@ -10,7 +10,9 @@ export const clickerText = {
   return: (member: string) => `${member} returns`,
   burst: (count: number, first: number, last: number) =>
     `${count} writes, entries ${first} to ${last}`,
-  burstOutcome: "They came in one burst, and are committed.",
+  burstOfEntries: (count: number, first: number, last: number) =>
+    `${count} entries, ${first} to ${last}`,
+  burstOutcome: "They were committed in one burst.",
   noNext: "Nothing new has happened.",
   onlyButton: "Only the button opens what has waited.",
   noPrevious: "There is no earlier step.",

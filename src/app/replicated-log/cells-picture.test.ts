@@ -68,12 +68,13 @@ function pictureOfCopies(terms: readonly number[], commitIndex: number, conteste
   return { rest: caption?.rest, colors: cells.map(({ term, colorTerm = term }) => colorTerm) };
 }
 
-const TWO_TERMS = "All copies of entry 22 are the same: pfsd gives a copy its holder's term.";
+const WHY = "pfsd gives a copy its holder's term.";
+const TWO_TERMS = `Entry 22 is the same under terms 13 and 16: ${WHY}`;
 
 it.each([
   [[13, 13, 13], "", [13, 13, 13]],
   [[16, 13, 13], TWO_TERMS, [13, 13, 13]],
-  [[16, 15, 14], TWO_TERMS, [13, 13, 13]],
+  [[16, 15, 14], `Entry 22 is the same under terms 14, 15 and 16: ${WHY}`, [13, 13, 13]],
   [[16, 16, 16], "", [16, 16, 16]],
 ])("explains a committed entry that is stored under the terms %j", (terms, rest, colors) => {
   expect(pictureOfCopies(terms, 22)).toEqual({ rest, colors });

@@ -2,6 +2,8 @@
 import { expect, it } from "vitest";
 import { mapMessages } from "../laws/stream.ts";
 import { judge } from "./judge.ts";
+import { LOGGED_CLAIMS, judgeLogged, readLogged } from "./judge-logged.ts";
+import { relabellingTrial } from "./logged-trials.ts";
 import { trialOf } from "./trial.ts";
 
 it("finds the claims that follow from missing events", { tags: "long", timeout: 60_000 }, () => {
@@ -17,3 +19,22 @@ it("finds the claims that follow from missing events", { tags: "long", timeout: 
   expect(without("append-entries-reply")).toContain('false "no answers"');
   expect(without("append-entries")).toContain("no replay");
 });
+
+it(
+  "finds each changed number in a sum or a copy's terms",
+  { tags: "long", timeout: 60_000 },
+  () => {
+    const trial = relabellingTrial(3, false);
+    const told = readLogged(trial);
+    const { read, mistakes } = judgeLogged(trial, told);
+    expect(mistakes).toEqual([]);
+    expect(new Set(read)).toEqual(new Set(Object.keys(LOGGED_CLAIMS)));
+
+    const spoiled = told.flatMap((each) => {
+      const text = each.text.replace(/\d+(?= writes| entries,|:)/, (n) => `${+n + 100}`);
+      if (each.text.includes("It is the same")) return { ...each, at: 0 };
+      return text !== each.text && /burst|the same/.test(text) ? { ...each, text } : [];
+    });
+    expect(spoiled.filter((each) => judgeLogged(trial, [each]).mistakes.length === 0)).toEqual([]);
+  },
+);

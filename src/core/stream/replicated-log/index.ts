@@ -41,4 +41,4 @@ export {
   describeReplacement,
 } from "./settled-text.ts";
 export { type LogColumn, endsAround, joinColumns } from "./log-columns.ts";
-export { WHY_TWO_TERMS, hasTwoTerms } from "./two-terms.ts";
+export { WHY_TWO_TERMS, hasTwoTerms, termsOfCopies } from "./two-terms.ts";
