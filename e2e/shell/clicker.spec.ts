@@ -263,6 +263,23 @@ test.describe("on an exporter without extensions", () => {
     await expect(page.locator(".is-past")).toHaveCount(0);
   });
 
+  test("a playback key says that it is off in slow motion", async ({
+    page,
+    raftglass,
+    exporter,
+  }) => {
+    const hall = new Hall(page);
+    await raftglass.visit(linkTo(exporter));
+    await hall.expectLive("node-1 leads.");
+    exporter.send(...win(2, 1));
+    await expect(hall.dock).toBeVisible();
+
+    await page.keyboard.press("PageDown");
+    await expect(hall.dock).not.toContainText(slowMotionText.ignoresKey);
+    await page.keyboard.press("r");
+    await expect(hall.dock).toContainText(slowMotionText.ignoresKey);
+  });
+
   test("B and . blank the screen, and an election waits behind it", async ({
     page,
     raftglass,

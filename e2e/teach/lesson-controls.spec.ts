@@ -1,5 +1,6 @@
 /** Pausing a lesson, and its questions and key on a phone with the browser's bars. */
 import { readFileSync, readdirSync } from "node:fs";
+import { clickerText } from "../../src/app/clicker/clicker.text.ts";
 import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
@@ -93,7 +94,11 @@ test("on a projector, ↓ and ↑ step, and a clicker's start button leaves noth
   await page.keyboard.press("ArrowUp");
   await expect.poll(place).not.toBe(answer);
 
-  for (const key of ["F5", "Escape"]) await page.keyboard.press(key);
+  await page.keyboard.press("F5");
+  await expect(page.getByText(clickerText.ignoresF5)).toBeInViewport({ ratio: 1 });
+  await page.screenshot({ path: "/tmp/cl-f5.png" });
+  await page.keyboard.press("Escape");
+  await expect(page.getByText(clickerText.ignoresEscape)).toBeVisible();
   await expect(page).toHaveURL(/\?projector/);
   await page.keyboard.press("Escape");
   await expect(page).not.toHaveURL(/\?projector/);

@@ -8,6 +8,7 @@ import { pageText } from "../app/ui/page.text.ts";
 import { ErrorMessage } from "../app/ui/ErrorMessage.tsx";
 import { passFocusOn } from "../app/ui/pass-focus-on.ts";
 import { PageProvider, useActions, usePageKey, useAppStore } from "../app/ui/page/index.ts";
+import { useIsProjected } from "../app/ui/projector.ts";
 import { type ScreenName, selectScreen } from "./select-screen.ts";
 import { Workbench } from "./Workbench.tsx";
 import { HelpDialog, type HelpScreen } from "../app/help/HelpDialog.tsx";
@@ -105,6 +106,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
       <OpeningNotice />
       {panes !== undefined && <SideBySide panes={panes} />}
       <PageError screen={screen} />
+      {screen !== "cluster" && <ProjectedNotice />}
       <Announcement />
     </>
   );
@@ -117,6 +119,17 @@ function Announcement() {
     <div className="hidden" role="status" aria-label={pageText.announcements}>
       {announcement}
     </div>
+  );
+}
+
+/** Only the workbench has a line for notices, but any projector view may ignore a key. */
+function ProjectedNotice() {
+  const notice = useAppStore((state) => state.notice);
+  if (!useIsProjected()) return null;
+  return (
+    <p className="notice error-message" role="status">
+      {notice}
+    </p>
   );
 }
 

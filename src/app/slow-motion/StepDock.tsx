@@ -1,9 +1,9 @@
 /** The controls of slow motion, in the time bar's place. It also plays the steps. */
 import { type ReactNode, useEffect } from "react";
 import { STEPPER } from "../browser/index.ts";
-import { SLOW_MOTION_KEYS } from "../keys/keys.ts";
+import { PLAYBACK_KEYS, SEEK_KEYS, SLOW_MOTION_KEYS } from "../keys/keys.ts";
 import { Button, Icon, IconButton, StepDots } from "../ui/controls/index.ts";
-import { usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
+import { TEXT_FIELDS, useKeys, usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
 import { type SlowMotion, instantFormat, wordedReplay } from "../store/index.ts";
 import { ELECTION_SAMPLE, PARTITION_SAMPLE, isSample } from "./samples.ts";
 import { foldingOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
@@ -15,6 +15,8 @@ import { leaveSlowMotion, updateReplay } from "./slow-motion.ts";
 const STEP_MS = 2_500;
 /** An unfinished replay is rebuilt at this interval, to add the steps that have arrived since. */
 const UPDATE_MS = 500;
+/** Slow motion hides the playhead, so those of these keys that it doesn't use itself do nothing. */
+const PLAYHEAD_KEYS = [...PLAYBACK_KEYS, ...SEEK_KEYS] as const;
 
 export function StepDock(props: {
   /** Takes over the keys and buttons that step, and leads on beyond both ends. */
@@ -46,6 +48,16 @@ export function StepDock(props: {
     toggle: actions.toggleSlowMotion,
     leave: isSharing ? undefined : leave,
   });
+
+  useKeys(
+    PLAYHEAD_KEYS,
+    // Space presses the focused button.
+    ({ key }, target) => key !== " " && !target.matches(`${TEXT_FIELDS}, input`),
+    (action) => {
+      if (action !== undefined) actions.showNotice(text.ignoresKey);
+      return action !== undefined;
+    },
+  );
 
   // Playback waits while the share panel is open, because its link names the step in view.
   usePlaying(slowMotion?.isPlaying === true && !isSharing);

@@ -10,6 +10,7 @@ export const slowMotionText = {
     `Entry ${index} can't be replayed: this source doesn't have its messages.`,
   requestGone: "That write can't be replayed: this source doesn't have its messages.",
   returnGone: "That return can't be replayed: this source doesn't have its messages.",
+  ignoresKey: "That key is off in slow motion.",
   place: (step: number, count: number) => `step ${step} of ${count}`,
   steps: "Steps",
   previous: "Previous step",
