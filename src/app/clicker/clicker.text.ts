@@ -10,8 +10,8 @@ export const clickerText = {
   return: (member: string) => `${member} returns`,
   burst: (count: number, first: number, last: number) =>
     `${count} writes, entries ${first} to ${last}`,
-  burstOfEntries: (count: number, first: number, last: number) =>
-    `${count} entries, ${first} to ${last}`,
+  burstOfEntries: (first: number, last: number) =>
+    `${last - first + 1} entries, ${first} to ${last}`,
   burstOutcome: "They were committed in one burst.",
   noNext: "Nothing new has happened.",
   onlyButton: "Only the button opens what has waited.",

@@ -181,7 +181,7 @@ export class Clicker {
 
     withWrites(this.#store, ({ writeReplayOf }) => {
       const end = writeReplayOf(session, { ...entry, index: last })?.steps.at(-1);
-      const sum = end && sumUpBurst(replay, last, end);
+      const sum = end && sumUpBurst(replay, last, end, session.journal.observer.cluster);
       if (sum) replaceReplay({ ...replay, steps: [...steps, sum], isComplete: true });
     });
   }

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { mapMessages } from "../laws/stream.ts";
 import { judge } from "./judge.ts";
 import { LOGGED_CLAIMS, judgeLogged, readLogged } from "./judge-logged.ts";
-import { relabellingTrial } from "./logged-trials.ts";
+import { relabellingTrial, simulatedTrial } from "./logged-trials.ts";
 import { trialOf } from "./trial.ts";
 
 it("finds the claims that follow from missing events", { tags: "long", timeout: 60_000 }, () => {
@@ -36,5 +36,22 @@ it(
       return text !== each.text && /burst|the same/.test(text) ? { ...each, text } : [];
     });
     expect(spoiled.filter((each) => judgeLogged(trial, [each]).mistakes.length === 0)).toEqual([]);
+  },
+);
+
+it(
+  "a burst with an unnamed change of members counts entries",
+  { tags: "long", timeout: 60_000 },
+  () => {
+    const trial = simulatedTrial(510_001, true);
+    const told = readLogged(trial);
+    expect(told.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^\d+ entries, /));
+    expect(judgeLogged(trial, told).mistakes).toEqual([]);
+
+    const asWrites = told.map((each) => ({
+      ...each,
+      text: each.text.replace("entries,", "writes, entries"),
+    }));
+    expect(judgeLogged(trial, asWrites).mistakes.join()).toContain("sum of a burst");
   },
 );
