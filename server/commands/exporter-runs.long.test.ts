@@ -1,5 +1,6 @@
 /** Holds `history` against recordings of exporters, also cut off in the middle of a trouble. */
 import { Readable } from "node:stream";
+import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { runCommand } from "../../tests/support/server/run-command.ts";
@@ -42,6 +43,14 @@ it.each([
   const input = Readable.from([Buffer.from(readRun(name, until).text)]);
   const { out } = await runCommand(["history", "-"], { input });
   expect(out.replaceAll(/\s+/g, " ")).toMatch(says);
+});
+
+it("says until when a leader without a majority kept its role", async () => {
+  const lecture = new URL("../../src/app/slow-motion/pfsd-lecture.ndjson.gz", import.meta.url);
+  const { out } = await runCommand(["history", fileURLToPath(lecture)]);
+  expect(
+    out.replaceAll(/\s+/g, " ").match(/\S+ term \d+: \S+ to \S+ kept its role until \S+/g),
+  ).toEqual(["host-1, term 11: 18:14:27.684 to 18:16:54.794; kept its role until 18:17:36.013"]);
 });
 
 it("misses no message where a relay went on with another exporter", async () => {

@@ -1,6 +1,6 @@
 /** Lists the elections in a recording: as its source explains them, or else as the page does. */
-import { groupBy } from "../../../../core/base/index.ts";
-import { type Account, wasWatched } from "../../../../core/history/explain/index.ts";
+import { type Instant, groupBy, instant } from "../../../../core/base/index.ts";
+import { type Account, type Election, wasWatched } from "../../../../core/history/explain/index.ts";
 import {
   CAUSE_UNKNOWN,
   type Leadership,
@@ -8,7 +8,7 @@ import {
 } from "../../../../core/history/detect/incidents/index.ts";
 import type { Setup } from "../../../../core/problems/index.ts";
 import { observedProblemOf } from "../../../../core/history/intake/index.ts";
-import { originTraits } from "../../../../core/stream/protocol/index.ts";
+import { LATE_REPORT_MS, originTraits } from "../../../../core/stream/protocol/index.ts";
 import type { ReportElection } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { NOTICE_MS } from "../../logs/index.ts";
@@ -153,4 +153,15 @@ function observedElections(
         evidence: [],
       };
     });
+}
+
+/** When a leader was deposed, if that was after it had lost its majority, and before the next one led. */
+export function lateDeposalOf(
+  { uuid, end = instant(Infinity) }: Leadership,
+  next: Leadership | undefined,
+  elections: readonly Election[],
+): Instant | undefined {
+  return elections
+    .flatMap(({ lost }) => (lost?.uuid === uuid && lost.deposedBy ? lost.deposedBy.at : []))
+    .find((at) => at > end + LATE_REPORT_MS && at <= (next?.begin ?? Infinity));
 }
