@@ -96,7 +96,6 @@ test("on a projector, ↓ and ↑ step, and a clicker's start button leaves noth
 
   await page.keyboard.press("F5");
   await expect(page.getByText(clickerText.ignoresF5)).toBeInViewport({ ratio: 1 });
-  await page.screenshot({ path: "/tmp/cl-f5.png" });
   await page.keyboard.press("Escape");
   await expect(page.getByText(clickerText.ignoresEscape)).toBeVisible();
   await expect(page).toHaveURL(/\?projector/);
