@@ -29,6 +29,21 @@ function lossTime(election: Election): number | undefined {
   return lost.askedAt ?? lost.at ?? incident.begin;
 }
 
+/**
+ * When a replay must begin: at the leader's loss, or with a campaign that led to its deposal, in a
+ * term after the leader's and up to the one that deposed it.
+ */
+function causeTime(election: Election, replay: ElectionReplay | undefined): number | undefined {
+  const loss = lossTime(election);
+  const { uuid = "", deposedBy } = election.lost ?? {};
+  const [first] = replay?.steps ?? [];
+  if (loss === undefined || deposedBy === undefined || first === undefined) return loss;
+
+  const termOf = (node = ""): number => first.cluster.nodes.get(node)?.raft?.term ?? NaN;
+  const term = termOf(first.changes.find(({ status }) => status === "candidate")?.node);
+  return term > termOf(uuid) && term <= deposedBy.term ? Math.min(loss, first.at) : loss;
+}
+
 export function* disorders(
   cards: readonly Card[],
   page: ViewedPage,
@@ -45,7 +60,9 @@ export function* disorders(
       yield `replay: steps run backwards, ${electionName(election)}`;
     }
 
-    if (page.replayOf(election)?.steps.some(({ at }) => at < earliest)) {
+    const replay = page.replayOf(election);
+    const cause = causeTime(election, replay) ?? -Infinity;
+    if (replay?.steps.some(({ at }) => at < cause - REPORTS_MS)) {
       yield `replay: a step before the cause, ${electionName(election)}`;
     }
   }
@@ -104,7 +121,7 @@ function* replayDifferences(
   }
 
   const begin = replay.folded[0]!.at;
-  if (Math.abs(begin - (lossTime(election) ?? begin)) > REPORTS_MS) {
+  if (Math.abs(begin - (causeTime(election, replay) ?? begin)) > REPORTS_MS) {
     yield `replay begins at ${(begin / 1_000).toFixed(1)}, ${electionName(election)}`;
   }
 
