@@ -9,7 +9,7 @@ import {
   statusOf,
 } from "../../core/stream/cluster/index.ts";
 import type { MemberRequest } from "../../core/stream/clients/index.ts";
-import type { Split } from "../../core/stream/splits/index.ts";
+import type { Split } from "../../core/picture/overlays/index.ts";
 import { nodeLabel, shortLabel } from "../ui/controls/index.ts";
 import type { logText } from "./replicated-log.text.ts";
 

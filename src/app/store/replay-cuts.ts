@@ -4,7 +4,8 @@ import type { Replay, ReplayStep } from "../../core/history/tell/election-replay
 import type { NodePair } from "../../core/picture/layout/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
-import { type Split, splitAmong, splitDuring } from "../../core/stream/splits/index.ts";
+import { splitAmong, splitDuring } from "../../core/stream/splits/index.ts";
+import type { Split } from "../../core/picture/overlays/index.ts";
 import { sessionProblems } from "./problems.ts";
 import type { Session } from "./session.ts";
 import type { SlowMotion } from "./slices/playback.ts";

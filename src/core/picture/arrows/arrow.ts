@@ -1,6 +1,6 @@
 /** An arrow, and its outline as polygons, which the canvas and SVG files fill alike. */
 import type { Point } from "../../base/index.ts";
-import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
+import type { VoteOutcome } from "../overlays/index.ts";
 import { type Curve, headingOn, lengthOf, pointOn } from "./curve.ts";
 import { LOST_AT } from "./timetable.ts";
 

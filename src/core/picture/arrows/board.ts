@@ -3,7 +3,7 @@
  * A plate covers no node, name or other plate, and as few arrows as possible.
  */
 import type { Point, Size } from "../../base/index.ts";
-import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
+import type { VoteOutcome } from "../overlays/index.ts";
 import { requestKindOf } from "../../stream/protocol/index.ts";
 import { type SceneLabel, isFree, nameSizeFor } from "../labels/index.ts";
 import type { Box, LayoutBounds } from "../layout/index.ts";

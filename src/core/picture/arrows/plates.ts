@@ -3,7 +3,7 @@
  * rounded box), vote marks, and the crosses of lost messages.
  */
 import { type Size, displayText } from "../../base/index.ts";
-import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
+import type { VoteOutcome } from "../overlays/index.ts";
 import { textWidth } from "../labels/index.ts";
 import type { Pen } from "../pen/pen.ts";
 import { paintVoteMark } from "../pen/symbols.ts";

@@ -3,7 +3,7 @@
  * that nobody has to search the packets in every frame.
  */
 import { isSameList } from "../../base/index.ts";
-import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
+import type { VoteOutcome } from "../overlays/index.ts";
 
 /**
  * A kind counts as in view for this long after its last packet has landed. That bridges the pause

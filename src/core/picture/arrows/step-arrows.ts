@@ -1,5 +1,5 @@
 /** Builds the arrows of one step of slow motion, and places their labels. */
-import type { ReplayStep, StepMessage } from "../../history/tell/election-replay/index.ts";
+import type { ShownStep, StepMessage } from "../overlays/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import { VOTE_MARKS } from "../theme/index.ts";
 import type { Arrow } from "./arrow.ts";
@@ -21,7 +21,7 @@ export interface StepArrow extends Arrow {
 /** With more messages than this, arrows are thinner. */
 const FEW = 4;
 
-export function stepArrows({ requests, messages }: ReplayStep, places: MemberPlaces): StepArrow[] {
+export function stepArrows({ requests, messages }: ShownStep, places: MemberPlaces): StepArrow[] {
   const [thin, bold] = messages.length > FEW ? [1.5, 2.5] : [2.5, 4.5];
   const arrows = new Map<string, StepArrow>();
   for (const [i, message] of [...requests, ...messages].entries()) {
@@ -43,7 +43,7 @@ export function stepArrows({ requests, messages }: ReplayStep, places: MemberPla
  * Labels the longest of the step's new arrows, and if possible one that arrives. The others mean the
  * same. Only the image of a whole election has both a yes and a no, and labels one of each.
  */
-export function labelStep(board: Board, step: ReplayStep, arrows: readonly StepArrow[]): void {
+export function labelStep(board: Board, step: ShownStep, arrows: readonly StepArrow[]): void {
   const said = new Set<StepMessage["vote"]>();
   const sorted = arrows
     .filter(({ isNew }) => isNew)

@@ -1,5 +1,5 @@
 /** Chooses which arrows of the recent traffic get a label, and what it says. */
-import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
+import type { VoteOutcome } from "../overlays/index.ts";
 import { readsAsReply } from "../../stream/protocol/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import { OTHER_KIND, VOTE_MARKS, voteOfKind } from "../theme/index.ts";

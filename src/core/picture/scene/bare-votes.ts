@@ -1,5 +1,5 @@
 /** Finds the votes that the picture draws without their word, which the legend must then explain. */
-import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
+import type { VoteOutcome } from "../overlays/index.ts";
 import { votePacketKind } from "./compose-packets.ts";
 import type { Scene } from "./scene.ts";
 

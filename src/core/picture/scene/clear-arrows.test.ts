@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import { type Point, type Size, distance, instant } from "../../base/index.ts";
 import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
-import type { Split } from "../../stream/splits/index.ts";
+import type { Split } from "../overlays/index.ts";
 import { type Curve, pointOn } from "../arrows/index.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import type { Scene } from "./scene.ts";

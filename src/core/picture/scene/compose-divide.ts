@@ -4,7 +4,7 @@
  */
 import { type Instant, type Point, type Size, clamp } from "../../base/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
-import { type Split, cutText } from "../../stream/splits/index.ts";
+import { type Split, cutText } from "../overlays/index.ts";
 import { type PlacedPlate, boxAround, pointOn } from "../arrows/index.ts";
 import { detailSizeOf, nameSizeFor, textWidth } from "../labels/index.ts";
 import { type Box, type Layout, offsetAlong } from "../layout/index.ts";

@@ -18,7 +18,7 @@ import {
   isSilentLeader,
 } from "../../stream/cluster/index.ts";
 import { storedValueOf } from "../../stream/clients/index.ts";
-import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
+import type { ShownStep } from "../overlays/index.ts";
 import {
   type LabelRequest,
   detailOf,
@@ -74,7 +74,7 @@ interface LabelInput {
   readonly camera: Camera;
   readonly at: Instant;
   readonly isLastKnown?: boolean;
-  readonly step?: ReplayStep | undefined;
+  readonly step?: ShownStep | undefined;
   readonly problems?: { readonly lines: ReadonlyMap<string, ProblemLine> } | undefined;
   /** The words of the followers whose heartbeat is overdue, by uuid. */
   readonly overdue?: ReadonlyMap<string, string>;

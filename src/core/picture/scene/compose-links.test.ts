@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
-import type { Split } from "../../stream/splits/index.ts";
+import type { Split } from "../overlays/index.ts";
 import { restingLinks, springsOf } from "./compose-links.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import type { Scene } from "./scene.ts";

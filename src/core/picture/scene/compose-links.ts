@@ -3,7 +3,7 @@
  * traffic, so they never cause a frame to be drawn.
  */
 import type { Cluster } from "../../stream/cluster/index.ts";
-import type { Split } from "../../stream/splits/index.ts";
+import type { Split } from "../overlays/index.ts";
 import { type Layout, type NodePair, memberLinks } from "../layout/index.ts";
 import type { Curve } from "../arrows/index.ts";
 import { wireBetween } from "./packet-paths.ts";

@@ -2,7 +2,7 @@
 import { assert, expect, test } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import type { Size } from "../../base/index.ts";
-import type { VoteTally } from "../../history/tell/election-replay/index.ts";
+import type { VoteTally } from "../overlays/index.ts";
 import { svgFile } from "../pen/svg-pen.ts";
 import { ringParts } from "../theme/index.ts";
 import { INITIAL_CAMERA, fitCamera } from "./camera.ts";

@@ -5,7 +5,7 @@
  * 2 of 5 votes, two segments are filled and the notch is at the end of the third. The reach of a
  * ring or a node is the distance from its centre to its outer edge; arrows end outside it.
  */
-import type { ReplayStep, VoteTally } from "../../history/tell/election-replay/index.ts";
+import type { ShownStep, VoteTally } from "../overlays/index.ts";
 import { type PlacedPlate, boxAround } from "../arrows/index.ts";
 import type { Layout } from "../layout/index.ts";
 import type { Pen } from "../pen/pen.ts";
@@ -29,7 +29,7 @@ interface RingInput {
   readonly layout: Layout;
   readonly camera: Camera;
   /** During a replay, the step in view. Its tallies are shown instead of `votes`. */
-  readonly step?: ReplayStep | undefined;
+  readonly step?: ShownStep | undefined;
   /** Outside a replay, the votes at the instant in view. */
   readonly votes?: { readonly tallies: readonly VoteTally[] };
 }

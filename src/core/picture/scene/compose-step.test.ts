@@ -6,7 +6,8 @@ import {
   textsOf,
 } from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
-import type { ReplayStep, StepMessage } from "../../history/tell/election-replay/index.ts";
+import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
+import type { StepMessage } from "../overlays/index.ts";
 import type { Box } from "../layout/index.ts";
 import { fitCamera } from "./camera.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";

@@ -1,6 +1,6 @@
 /** Composes one step of slow motion: its arrows, their labels, and the messages that fly once. */
 import type { Instant } from "../../base/index.ts";
-import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
+import type { ShownStep } from "../overlays/index.ts";
 import { LOST_AT, type StepArrow, labelStep, stepArrows } from "../arrows/index.ts";
 import type { Layout } from "../layout/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
@@ -19,7 +19,7 @@ const STEP_FLIGHT_MS = 900;
  */
 export function composeStep(
   scene: Scene,
-  step: ReplayStep,
+  step: ShownStep,
   layout: Layout,
 ): (at: Instant) => readonly Flight[] {
   const places = {

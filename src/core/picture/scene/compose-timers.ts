@@ -2,8 +2,7 @@
  * Composes the rings of the election timers. A ring shows only what is known of a timer, and only
  * for as long as that holds.
  */
-import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
-import type { ElectionTimers, KnownTimer } from "../../stream/observer/index.ts";
+import type { ShownStep, ShownTimers, KnownTimer } from "../overlays/index.ts";
 import type { TimerRing } from "../theme/index.ts";
 import { timerRingOf } from "./compose-nodes.ts";
 import type { PictureInput } from "./compose-scene.ts";
@@ -47,7 +46,7 @@ export const TICKS = 48;
 export function composeTimers(
   { nodes, hasTimers, rings: voteRings }: Scene,
   picture: PictureInput,
-  timers: ElectionTimers,
+  timers: ShownTimers,
 ): ComposedTimers {
   const { cluster, layout, step, greyed, isLastKnown, reducedMotion } = picture;
   const at = step?.at ?? picture.held?.at ?? picture.at;
@@ -86,7 +85,7 @@ export function composeTimers(
 }
 
 /** In a race all rings have one scale, and those whose timeouts are known are solid. */
-function raceOf(uuid: string, step: ReplayStep | undefined): Partial<SceneTimer> | undefined {
+function raceOf(uuid: string, step: ShownStep | undefined): Partial<SceneTimer> | undefined {
   if (step?.race === undefined) return undefined;
   const {
     timedOut = "",
@@ -101,7 +100,7 @@ function raceOf(uuid: string, step: ReplayStep | undefined): Partial<SceneTimer>
  * Whether the call that refilled the ring comes from a leader that, in this step, has yet to send
  * one. The last votes and the first heartbeats often arrive together, so their times can't tell.
  */
-function isRefilledLater({ bound }: KnownTimer, { cluster, changes }: ReplayStep): boolean {
+function isRefilledLater({ bound }: KnownTimer, { cluster, changes }: ShownStep): boolean {
   if (bound === undefined || bound.restart.isVote) return false;
   const { caller } = bound.restart;
   const isWinning = changes.some(({ node, status }) => node === caller && status === "leader");

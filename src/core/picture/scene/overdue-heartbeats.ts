@@ -1,8 +1,7 @@
 /** Words how long a follower without a ring has gone without a heartbeat, once one is overdue. */
 import type { Instant } from "../../base/index.ts";
-import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
+import type { ShownStep, ShownTimers } from "../overlays/index.ts";
 import type { Cluster } from "../../stream/cluster/index.ts";
-import type { ElectionTimers } from "../../stream/observer/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import type { DrawnMoment } from "../order/index.ts";
 
@@ -12,8 +11,8 @@ interface OverdueInput {
   readonly held?: DrawnMoment | undefined;
   readonly greyed: boolean;
   readonly isLastKnown?: boolean;
-  readonly step?: ReplayStep | undefined;
-  readonly timers?: ElectionTimers | undefined;
+  readonly step?: ShownStep | undefined;
+  readonly timers?: ShownTimers | undefined;
 }
 
 export interface OverdueHeartbeats {

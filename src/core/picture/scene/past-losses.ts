@@ -1,6 +1,6 @@
 /** Tells the losses of a crash or a cut that has ended from all others. They get no cross. */
-import type { Cluster } from "../../stream/cluster/index.ts";
-import { type Split, isLinkCut } from "../../stream/splits/index.ts";
+import { type Cluster, isLinkCut } from "../../stream/cluster/index.ts";
+import type { Split } from "../overlays/index.ts";
 import type { IsLossOver, RecentTraffic } from "../arrows/index.ts";
 
 export interface LossInput {

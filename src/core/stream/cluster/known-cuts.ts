@@ -17,6 +17,11 @@ export function cutKey({ from, to }: ReportedCut): string {
   return JSON.stringify([from, to]);
 }
 
+/** Whether the source says that the link between two members is cut, in either direction. */
+export function isLinkCut({ cuts = [] }: { readonly cuts?: readonly KnownCut[] | undefined }, a: string, b: string): boolean {
+  return cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+}
+
 /** The cuts after a message that was sent at `ts`. One that is reported again keeps its date. */
 export function datedCuts(
   reported: readonly ReportedCut[],

@@ -31,21 +31,11 @@ import {
   usualKindOf,
   followsLeader,
 } from "../protocol/index.ts";
-import { HeartbeatRecords, type LastHeartbeat } from "./heartbeat-records.ts";
-import { type DatedRecord, MemberRecords } from "./member-records.ts";
+import type { KnownTimer, LastHeartbeat, ShownTimers } from "../../picture/overlays/index.ts";
+import { HeartbeatRecords } from "./heartbeat-records.ts";
+import { MemberRecords } from "./member-records.ts";
 import type { Observer } from "./observer.ts";
-import { type TimerRestart, TimerRestarts } from "./timer-restarts.ts";
-
-export interface KnownTimer extends DatedRecord {
-  /** The timeout that the member drew or, if that is not known, the longest. */
-  readonly timeoutMs: number;
-  /** When that timeout ends, unless the timer is restarted. */
-  readonly endsAt: number;
-  /** Set if the drawn timeout is not known: the shortest, and the call from which both count. */
-  readonly bound?: { readonly minMs: number; readonly restart: TimerRestart };
-  /** The member's term at that call. */
-  readonly term?: number | undefined;
-}
+import { TimerRestarts } from "./timer-restarts.ts";
 
 /** Timers are drawn in clusters of up to 15 nodes, so the calls of larger ones are not read. */
 const NODES_LIMIT = 15;
@@ -60,8 +50,7 @@ const TIMER_CALLS = new Set(["heartbeat", "append-entries", "install-snapshot", 
 const KINDS_LIMIT = { count: 1_000, length: 100 };
 const GAPS_LIMIT = 16_384;
 
-export class ElectionTimers {
-  /** Whether the source gives timers or their range, so that members need room for rings. */
+export class ElectionTimers implements ShownTimers {
   hasRings = false;
   /** Whether some timers are known only by their range. */
   hasRanges = false;

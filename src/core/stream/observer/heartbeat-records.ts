@@ -2,13 +2,8 @@
 import type { Instant } from "../../base/index.ts";
 import { Calls } from "../failure-detector/index.ts";
 import type { EventMessage } from "../protocol/index.ts";
-import { type DatedRecord, MemberRecords } from "./member-records.ts";
-
-export interface LastHeartbeat extends DatedRecord {
-  readonly caller: string;
-  /** Infinity while the calls are not regular. */
-  readonly overdueAt: number;
-}
+import type { LastHeartbeat } from "../../picture/overlays/index.ts";
+import { MemberRecords } from "./member-records.ts";
 
 interface Series {
   readonly caller: string;

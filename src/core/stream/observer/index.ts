@@ -1,4 +1,4 @@
-export { ElectionTimers, type KnownTimer } from "./election-timers.ts";
+export { ElectionTimers } from "./election-timers.ts";
 export { EXPLANATIONS_LIMIT, Explanations } from "./explanations.ts";
 export { Problems, carriedProblems, ongoingAmong } from "./problems.ts";
 export type { ReportedProblem } from "../protocol/index.ts";

@@ -18,13 +18,7 @@ import {
   isVoteGranted,
   requestKindOf,
 } from "../protocol/index.ts";
-
-export interface TimerRestart {
-  /** When the call was reported. The timer was restarted no earlier. */
-  readonly at: Instant;
-  readonly caller: string;
-  readonly isVote: boolean;
-}
+import type { TimerRestart } from "../../picture/overlays/index.ts";
 
 interface OpenCall {
   readonly event: EventMessage;

@@ -1,21 +1,6 @@
-export {
-  type Split,
-  SPLIT_NODES_LIMIT,
-  canSplit,
-  freshCutAt,
-  reportedSplit,
-  splitAmong,
-  splitAt,
-  splitDuring,
-} from "./split.ts";
-export {
-  type SplitLeaders,
-  commitText,
-  findCommitter,
-  cutText,
-  splitLeaders,
-} from "./split-text.ts";
-export { cutNetworkOf, isLinkCut } from "./cut-network.ts";
+export { SPLIT_NODES_LIMIT, canSplit, freshCutAt, reportedSplit, splitAmong, splitAt, splitDuring } from "./split.ts";
+export { type SplitLeaders, commitText, findCommitter, splitLeaders } from "./split-text.ts";
+export { cutNetworkOf } from "./cut-network.ts";
 export { splitSentence } from "./split-sentence.ts";
 export { areOnOtherSides, isOutOfReach, isReachFinal, sidesByReach } from "./reach.ts";
 export { sidesOf } from "./sides.ts";

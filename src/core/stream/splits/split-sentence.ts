@@ -1,9 +1,8 @@
 /** Writes the sentence that says who is cut off from whom. */
 import { compareNames, listOf, plural } from "../../base/index.ts";
-import { type Cluster, majorityOf, nameOf } from "../cluster/index.ts";
-import { isLinkCut } from "./cut-network.ts";
+import { type Cluster, majorityOf, nameOf, isLinkCut } from "../cluster/index.ts";
 import { commitText } from "./split-text.ts";
-import type { Split } from "./split.ts";
+import type { Split } from "../../picture/overlays/index.ts";
 
 export function splitSentence(
   split: Split,

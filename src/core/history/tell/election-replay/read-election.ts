@@ -11,7 +11,7 @@ import {
   LATE_REPORT_MS,
 } from "../../../stream/protocol/index.ts";
 import { RECORD, type EventLog, type VoteFacts } from "../../../stream/event-log/index.ts";
-import type { StepMessage } from "./replay.ts";
+import type { StepMessage } from "../../../picture/overlays/index.ts";
 import type { Election } from "../../explain/index.ts";
 
 export interface TimedRecord {

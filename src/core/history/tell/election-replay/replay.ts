@@ -3,55 +3,14 @@
  * diagram, the replicated log and the strip of steps all draw from them.
  */
 import type { Instant } from "../../../base/index.ts";
-import type { Cluster, NodeStatus } from "../../../stream/cluster/index.ts";
+import type { ShownStep } from "../../../picture/overlays/index.ts";
+import type { Cluster } from "../../../stream/cluster/index.ts";
 import type {
   EntryId,
   MemberReturn,
   ReplicatedLogs,
 } from "../../../stream/replicated-log/index.ts";
 import type { Election } from "../../explain/index.ts";
-
-export type VoteOutcome = "granted" | "refused";
-
-/** One event of the stream. Nodes are given by uuid. */
-export interface StepMessage {
-  /** The number of its record in the event log. */
-  readonly record: number;
-  readonly source: string;
-  readonly target: string;
-  /** The event's kind. */
-  readonly details: string;
-  /** Its `details` as the source wrote them, if they say more than the kind. */
-  readonly label?: string;
-  readonly isReply: boolean;
-  /** Present only if the message states it. */
-  readonly vote?: VoteOutcome;
-  readonly isLost: boolean;
-  /** What to write on its arrow, in place of the details or the vote: "stored", "entries 4–6". */
-  readonly text?: string;
-}
-
-export interface RoleChange {
-  readonly node: string;
-  readonly status: NodeStatus;
-  /** The change in words: "goes down", "candidate, term 2", "follows", "leads term 3". */
-  readonly text: string;
-}
-
-/** The votes that one candidate has been seen to get, or the copies of a leader's entry. */
-export interface VoteTally {
-  readonly candidate: string;
-  readonly term?: number | undefined;
-  /**
-   * One ballot for each voter: first those that answered, in order, then those without a `vote`.
-   */
-  readonly ballots: readonly { readonly voter: string; readonly vote?: VoteOutcome }[];
-  readonly granted: number;
-  /** "2 of 3 votes", or "2 votes seen" if the number of voters is in doubt. */
-  readonly text: string;
-  /** "2/3", to stand inside the node; absent if the voters are in doubt, or votes were missed. */
-  readonly fraction?: string;
-}
 
 /** A refusal whose reason the stream shows. */
 export interface Refusal {
@@ -134,9 +93,7 @@ export interface ReturnView {
   readonly check?: EntryId & { readonly leader: string; readonly isAccepted: boolean };
 }
 
-export interface ReplayStep {
-  /** An `answer` replies to a vote request; a `message` has a text that we don't know. */
-  readonly kind: "role" | "requests" | "answer" | "message" | "write" | "gap";
+export interface ReplayStep extends ShownStep {
   /**
    * For a folded step, the single steps that it sums up. Empty for a cause that was only inferred.
    */
@@ -148,19 +105,10 @@ export interface ReplayStep {
   /** Links by number count the steps in this order, where it is not that in which they are told. */
   readonly linkOrder?: number;
   readonly write?: WriteView;
-  /** The member whose election timer runs out in this step. */
-  readonly timedOut?: string;
-  /** Set if that timer is said to be the first: the timers that ran beside it, as far as known. */
-  readonly race?: TimerRace;
-  /** When the page received the step's first record. */
-  readonly at: Instant;
   /** Milliseconds since the first step. Clocks differ, so this can fall from step to step. */
   readonly offset: number;
   /** Milliseconds since the request, if the step is a single answer. */
   readonly waited?: number;
-  /** The members with their roles and terms after this step. */
-  readonly cluster: Cluster;
-  readonly changes: readonly RoleChange[];
   /** For a folded step, the members that came back in reach, as after a thaw. */
   readonly inReachAgain?: readonly { readonly node: string; readonly at: Instant }[];
   /** For a cause, the member that is said to have been down or silent for all this time. */
@@ -171,12 +119,6 @@ export interface ReplayStep {
   readonly withoutMajority?: readonly { readonly node: string; readonly at: Instant }[];
   /** For a single step, why its voters refuse. */
   readonly refusals?: readonly Refusal[];
-  /** What is sent in this step. */
-  readonly messages: readonly StepMessage[];
-  /** The requests of an earlier step that these messages answer. */
-  readonly requests: readonly StepMessage[];
-  /** A tally for each node that is a candidate after this step, and for the winner. */
-  readonly tallies: readonly VoteTally[];
   /** The short text for the strip of steps: "host-2 refuses". */
   readonly label: string;
   /** The step in one sentence: "host-2 refuses host-3." */
@@ -186,13 +128,6 @@ export interface ReplayStep {
    * none.
    */
   readonly explanation: string;
-}
-
-export interface TimerRace {
-  /** The timeout that a full ring stands for. */
-  readonly longestMs: number;
-  /** The members whose timeouts the stream reveals, with the time that each had left. */
-  readonly timers: ReadonlyMap<string, { readonly timeoutMs: number; readonly leftMs: number }>;
 }
 
 export interface Spoiler {

@@ -20,7 +20,8 @@ import {
 } from "../../detect/incidents/index.ts";
 import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
-import type { ReplayStep, RoleChange, StepMessage } from "./replay.ts";
+import type { ReplayStep } from "./replay.ts";
+import type { RoleChange, StepMessage } from "../../../picture/overlays/index.ts";
 import type { Election } from "../../explain/index.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";

@@ -7,7 +7,7 @@ import { type Instant, instant } from "../../../base/index.ts";
 import { type Cluster, isLeading } from "../../../stream/cluster/index.ts";
 import type { EventLog } from "../../../stream/event-log/index.ts";
 import { isLeaderReply, isReply } from "../../../stream/protocol/index.ts";
-import type { StepMessage } from "../election-replay/index.ts";
+import type { StepMessage } from "../../../picture/overlays/index.ts";
 import { SEARCH_LIMIT, type WriteRequest, recordAfter } from "./write-requests.ts";
 
 /** A call or an answer belongs to the exchange if it comes within this time of the request. */

@@ -22,13 +22,8 @@ import {
   termInRuns,
 } from "../../../stream/replicated-log/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
-import type {
-  ReplayStep,
-  ReturnReplay,
-  ReturnView,
-  StepMessage,
-  WriteView,
-} from "../election-replay/index.ts";
+import type { ReplayStep, ReturnReplay, ReturnView, WriteView } from "../election-replay/index.ts";
+import type { StepMessage } from "../../../picture/overlays/index.ts";
 import { findCall, findMessage, kindOf, textOf } from "../write-replay/index.ts";
 
 interface ReturnSource {

@@ -41,7 +41,7 @@ import {
   letterOf,
   nameIn,
 } from "../../../stream/replicated-log/index.ts";
-import type { Split } from "../../../stream/splits/index.ts";
+import type { Split } from "../../../picture/overlays/index.ts";
 import { LATE_REPORT_MS, followsLeader } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { ReplayStep, WriteReplay } from "../election-replay/index.ts";

@@ -8,7 +8,8 @@ import {
   type WriteFacts,
   entriesText,
 } from "../../../stream/replicated-log/index.ts";
-import { type ReplayStep, type StepMessage, recordsLaterLost } from "../election-replay/index.ts";
+import { type ReplayStep, recordsLaterLost } from "../election-replay/index.ts";
+import type { StepMessage } from "../../../picture/overlays/index.ts";
 import type { WriteDraft } from "./write-steps.ts";
 
 export function messagesOfWrite(

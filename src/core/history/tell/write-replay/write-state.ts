@@ -14,7 +14,8 @@ import {
   termInRuns,
   within,
 } from "../../../stream/replicated-log/index.ts";
-import type { VoteTally, WriteView } from "../election-replay/index.ts";
+import type { WriteView } from "../election-replay/index.ts";
+import type { VoteTally } from "../../../picture/overlays/index.ts";
 import {
   type WriteDraft,
   initialCopies,

@@ -20,7 +20,7 @@ import {
   nameIn,
   share,
 } from "../../../stream/replicated-log/index.ts";
-import type { Split } from "../../../stream/splits/index.ts";
+import type { Split } from "../../../picture/overlays/index.ts";
 import { type NameOfUuid, shortWin } from "../../detect/incidents/index.ts";
 import type { WriteView } from "../election-replay/index.ts";
 import type { WriteState } from "./write-state.ts";

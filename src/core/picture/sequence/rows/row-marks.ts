@@ -1,6 +1,6 @@
 /** Places the arrows, icons and words of one row, so that no word covers another. */
 import { clamp, displayText } from "../../../base/index.ts";
-import type { VoteOutcome } from "../../../history/tell/election-replay/index.ts";
+import type { VoteOutcome } from "../../overlays/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import type { RequestNote } from "../../../stream/event-log/index.ts";
 import { isHeartbeat } from "../../../stream/protocol/index.ts";

@@ -4,11 +4,8 @@
  */
 import { countOf, duration, instant, formatDuration } from "../../../base/index.ts";
 import type { EventLogHistory } from "../../../history/intake/index.ts";
-import type {
-  ReplayStep,
-  RoleChange,
-  VoteTally,
-} from "../../../history/tell/election-replay/index.ts";
+import type { ReplayStep } from "../../../history/tell/election-replay/index.ts";
+import type { RoleChange, VoteTally } from "../../overlays/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import { RECORD, type EventLogEvent, type RequestNote } from "../../../stream/event-log/index.ts";
 import { isReplyTo } from "../../../stream/protocol/index.ts";

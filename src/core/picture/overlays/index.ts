@@ -1,0 +1,5 @@
+/** What a page may have drawn on top of the cluster. The graph works none of it out by itself. */
+export { type Split, type SplitSide, cutText } from "./split.ts";
+export type { RoleChange, ShownStep, StepMessage, TimerRace } from "./step.ts";
+export type { KnownTimer, LastHeartbeat, ShownTimers, TimerRestart } from "./timers.ts";
+export type { ShownVotes, VoteOutcome, VoteTally } from "./votes.ts";
