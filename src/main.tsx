@@ -1,7 +1,8 @@
 /** The page's entry point. README.md in this folder follows a message from socket to screen. */
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { mergeDoubleClicks, reportFailure } from "./app/browser/index.ts";
+import { reportFailure } from "./app/browser/index.ts";
+import { mergeDoubleClicks } from "./app/browser/double-click.ts";
 import { App } from "./shell/App.tsx";
 import { PageBoundary, PageFailure } from "./shell/PageBoundary.tsx";
 import { startApp } from "./shell/start-app.ts";
@@ -14,11 +15,11 @@ const root = createRoot(element);
 
 async function start(): Promise<void> {
   try {
-    const { store, actions, mountStage } = await startApp();
+    const { store, actions, graph } = await startApp();
     root.render(
       <StrictMode>
         <PageBoundary>
-          <App store={store} actions={actions} mountStage={mountStage} now={() => Date.now()} />
+          <App store={store} actions={actions} graph={graph} now={() => Date.now()} />
         </PageBoundary>
       </StrictMode>,
     );

@@ -1,6 +1,6 @@
 /** The whole page: the start page, a lesson, the playground, or the workbench with a source. */
 import { useEffect, useMemo, useState } from "react";
-import type { Stage } from "../app/graph/stage/index.ts";
+import type { GraphModel } from "../app/graph/stage/index.ts";
 import { useStartButton } from "../app/clicker/index.ts";
 import { readAddress } from "../app/browser/index.ts";
 import type { Actions, AppStore } from "../app/store/index.ts";
@@ -47,20 +47,20 @@ interface AppProps {
   readonly store: AppStore;
   readonly actions: Actions;
   /** Mounts the graph in `host`. Must be the same function on every render. */
-  readonly mountStage: (host: HTMLElement) => Stage;
+  readonly graph: GraphModel;
   readonly now: () => number;
 }
 
-export function App({ store, actions, mountStage, now }: AppProps) {
+export function App({ store, actions, graph, now }: AppProps) {
   const page = useMemo(() => ({ store, actions, now }), [store, actions, now]);
   return (
     <PageProvider value={page}>
-      <PageContent mountStage={mountStage} />
+      <PageContent graph={graph} />
     </PageProvider>
   );
 }
 
-function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
+function PageContent({ graph }: Pick<AppProps, "graph">) {
   const actions = useActions();
   const stageOnly = useAppStore((state) => state.stageOnly);
   const hasLesson = useAppStore((state) => state.lesson !== undefined);
@@ -90,7 +90,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
         onDrop={preventDefault}
       >
         {screen === "start" && <StartPage onHelp={openHelp} />}
-        {screen === "cluster" && <Workbench mountStage={mountStage} onHelp={openHelp} />}
+        {screen === "cluster" && <Workbench graph={graph} onHelp={openHelp} />}
         {screen === "lesson" && <LessonPage />}
         {screen === "playground" && <Playground />}
         {screen === "test" && <OwnRaft />}

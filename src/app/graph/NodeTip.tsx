@@ -3,7 +3,7 @@ import { useSyncExternalStore } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { fullName, nodeStatusText } from "../../core/picture/scene/index.ts";
 import { drawnState } from "../store/drawing.ts";
-import type { StageControls } from "../store/index.ts";
+import type { StageControls } from "./stage/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
 
 export function NodeTip({ stage }: { stage: StageControls }) {

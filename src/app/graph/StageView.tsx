@@ -1,44 +1,43 @@
 /** The picture of the cluster, with its legend. */
 import type { ReactNode } from "react";
 import { useReportShown } from "../demo/use-report-shown.ts";
-import type { MountedStage } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
 import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
 import { useConnectionFailure } from "../ui/use-status-line.ts";
-import { Canvas, MarkedText } from "../ui/controls/index.ts";
+import { MarkedText } from "../ui/controls/index.ts";
 import { LegendRow, ResetLayout } from "./legend/LegendRow.tsx";
 import { NodeTip } from "./NodeTip.tsx";
 import { RingTexts } from "./RingTexts.tsx";
+import { Graph, type GraphModel, type Stage } from "./stage/index.ts";
 import { useKeyHint } from "./use-key-hint.ts";
 import { useSelectionText } from "./use-selection-text.ts";
 
-export function StageView<Mounted extends MountedStage>(props: {
-  mountStage: (host: HTMLElement) => Mounted;
-  stage: Mounted | undefined;
-  onStage: (stage: Mounted | undefined) => void;
+export function StageView(props: {
+  graph: GraphModel;
+  stage: Stage | undefined;
+  onStage: (stage: Stage | undefined) => void;
   /** Shown instead of an empty graph when the connection has failed. */
   connectionAdvice: ReactNode;
   /** Overlays on the graph. */
   children?: ReactNode;
 }) {
-  const { mountStage, onStage, stage } = props;
+  const { graph, onStage, stage } = props;
   const stageOnly = useAppStore((state) => state.stageOnly);
   const keyHint = useKeyHint();
   useReportShown();
 
   return (
     <div className="stage">
-      <Canvas
+      <Graph
         id="graph"
-        className="stage-host"
         aria-roledescription="graph"
         aria-label={pictureText.name}
         {...keyHint}
-        mount={mountStage}
+        model={graph}
         onMounted={onStage}
       >
         <MarkedText text={pictureText.keys} as="kbd" />
-      </Canvas>
+      </Graph>
       <SelectionAnnouncement />
       {stage !== undefined && <NodeTip stage={stage} />}
       {stage !== undefined && <RingTexts stage={stage} />}

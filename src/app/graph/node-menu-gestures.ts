@@ -3,7 +3,8 @@
  * the menu key.
  */
 import { type Point, distance } from "../../core/base/index.ts";
-import type { StageControls, AppStore } from "../store/index.ts";
+import type { AppStore } from "../store/index.ts";
+import type { StageControls } from "./stage/index.ts";
 import { actionOf } from "../keys/key-table.ts";
 import { SIMULATION_KEYS } from "../keys/keys.ts";
 

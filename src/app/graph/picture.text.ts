@@ -1,15 +1,7 @@
 /** Texts of the graph, its legend and its notes. */
-import type { Scene, SceneRing } from "../../core/picture/scene/index.ts";
-import { majorityOf } from "../../core/stream/cluster/index.ts";
 import { formatNumber } from "../store/format.text.ts";
 
 const nodesAppear = "Nodes appear here when the exporter reports them.";
-
-function ringText({ text, votes: { refused, voters } }: SceneRing): string {
-  const refusals = refused === 0 ? "" : `, ${refused} refused`;
-  const majority = voters === undefined ? "" : `; a majority is ${majorityOf({ voters })}`;
-  return text + refusals + majority;
-}
 
 export const pictureText = {
   name: "Cluster graph",
@@ -17,11 +9,6 @@ export const pictureText = {
   keys: "`arrows` select a node `P` pins `+` `−` zoom `0` shows all",
   selection: "Selection",
   selected: (node: string, status: string) => `${node} selected, ${status}`,
-  /** What the rings of votes show, for screen readers. */
-  rings: (scene: Scene | undefined) =>
-    [...(scene?.rings ?? [])]
-      .map(([node, ring]) => `${scene?.nodes.name[node]}: ${ringText(ring)}.`)
-      .join(" "),
   noNodes: { title: "The cluster has no nodes", text: nodesAppear },
   notDescribed: { title: "No node has been reported yet", text: nodesAppear },
   resetLayout: "Reset layout",

@@ -1,7 +1,8 @@
 /** The menu ⋯: settings of the page, and whatever the header has no room for. */
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
-import type { Actions, StageControls, AppState, AppStore } from "../store/index.ts";
+import type { Actions, AppState, AppStore } from "../store/index.ts";
+import type { StageControls } from "../graph/stage/index.ts";
 import { afreshText } from "../afresh/afresh.text.ts";
 import { canStartAfresh, startAfresh } from "../afresh/start-afresh.ts";
 import { headerText } from "./header.text.ts";

@@ -17,21 +17,7 @@ export const PAGE_KEYS = [
   [["?"], "This help", { "?": "openHelp" }],
 ] as const satisfies KeyTable;
 
-export const GRAPH_KEYS = [
-  [["←", "↑", "→", "↓"], "Select the next node in that direction", arrows("", "selectTowards")],
-  [
-    ["Home", "End"],
-    "Select the first or the last node",
-    { Home: "selectFirst", End: "selectLast" },
-  ],
-  [["Enter"], "Show all about the selected node", { Enter: "inspect", " ": "inspect" }],
-  [["Shift", "arrow"], "Move the selected node, and pin it there", arrows("Shift+", "nudge")],
-  [["P"], "Pin the selected node where it is, or unpin it", { p: "togglePin" }],
-  [["Esc"], "Clear the selection", { Escape: "deselect" }],
-  [["Alt", "arrow"], "Move the picture", arrows("Alt+", "pan")],
-  [["+", "−"], "Zoom in, zoom out", { "+": "zoomIn", "=": "zoomIn", "-": "zoomOut" }],
-  [["0"], "Show the whole cluster", { "0": "fit", f: "fit" }],
-] as const satisfies KeyTable;
+export { GRAPH_KEYS } from "../graph/stage/graph-keys.ts";
 
 /**
  * The playback keys. They work while the graph, the sequence diagram, the playback buttons or the

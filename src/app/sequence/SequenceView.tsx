@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import { EMPTY_SEARCH, parseSearch } from "../../core/picture/sequence/index.ts";
 import { sequenceText } from "./sequence.text.ts";
 import { usePage, useReturnFocus, useAppStore } from "../ui/page/index.ts";
-import { Canvas } from "../ui/controls/index.ts";
+import { Canvas } from "../ui/controls/Canvas.tsx";
 import { useSequenceSettings } from "./sequence-settings.ts";
 import { SequenceFoot } from "./SequenceFoot.tsx";
 import { passFocusOn } from "../ui/pass-focus-on.ts";

@@ -5,7 +5,13 @@
 import { type Instant, instant, memoizeWeak } from "../../core/base/index.ts";
 import type { NodePair } from "../../core/picture/layout/index.ts";
 import { type Cluster, hasSameStatus, isCutOff } from "../../core/stream/cluster/index.ts";
-import { canSplit, cutNetworkOf, freshCutAt, splitAmong, splitAt } from "../../core/stream/splits/index.ts";
+import {
+  canSplit,
+  cutNetworkOf,
+  freshCutAt,
+  splitAmong,
+  splitAt,
+} from "../../core/stream/splits/index.ts";
 import type { Split } from "../../core/picture/overlays/index.ts";
 import type { Problem } from "../../core/stream/protocol/index.ts";
 import type { AppState } from "./app-store.ts";

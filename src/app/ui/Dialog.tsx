@@ -1,6 +1,6 @@
 /** A modal dialog, built on the browser's `<dialog>` element. */
 import { type ReactNode, useId, useLayoutEffect, useRef } from "react";
-import { isRepeatedClick } from "../browser/index.ts";
+import { isRepeatedClick } from "../browser/double-click.ts";
 import { pageText } from "./page.text.ts";
 import { IconButton } from "./controls/index.ts";
 

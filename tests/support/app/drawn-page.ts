@@ -1,5 +1,5 @@
 /** For tests: a page with its graph, whose frames the test draws. */
-import { stageSession } from "../../../src/app/graph/stage/staged-session.ts";
+import { stageSession } from "./staged-page.ts";
 import { createViewport } from "../../../src/app/graph/stage/viewport.ts";
 import { lineWithCause } from "../../../src/app/incidents/alarms/use-explained-line.ts";
 import { drawnState } from "../../../src/app/store/drawing.ts";

@@ -77,13 +77,7 @@ export function createPaneFixture() {
   });
 
   const actions = {} as Actions;
-  const side: PaneApp = {
-    store,
-    actions,
-    mountStage: () => {
-      throw new Error("nothing is painted here");
-    },
-  };
+  const side: PaneApp = { store, actions, graph: {} as PaneApp["graph"] };
 
   return {
     side,

@@ -9,15 +9,14 @@ import { type PaneApp, instantFormat, type AppState } from "../../store/index.ts
 import { outOfRangeText, sideBySideText } from "./side-by-side.text.ts";
 import { LoadingBar } from "../../files/LoadingBar.tsx";
 import { formatInstant, useAppStore } from "../../ui/page/index.ts";
-import { Canvas, Icon, IconButton, MarkedText } from "../../ui/controls/index.ts";
+import { Graph } from "../../graph/stage/index.ts";
+import { Icon, IconButton, MarkedText } from "../../ui/controls/index.ts";
 import { type Cluster, nameOf } from "../../../core/stream/cluster/index.ts";
 import { nodeStatusText } from "../../../core/picture/scene/index.ts";
 import { useSelectionText } from "../../graph/use-selection-text.ts";
 import { leadershipSentence, describeHealth } from "../../ui/status/index.ts";
 
 const TITLE_LENGTH = 80;
-const ignore = (): void => undefined;
-
 export function RecordingPane(props: { letter: "A" | "B"; pane: PaneApp; pair: RecordingPair }) {
   const { letter, pane, pair } = props;
   const name = useStore(pane.store, ({ session }) => session?.name);
@@ -49,15 +48,13 @@ export function RecordingPane(props: { letter: "A" | "B"; pane: PaneApp; pair: R
       {loading?.hasFirstPart === true && <LoadingBar loading={loading} />}
       <PaneHealth pane={pane} isOutOfRange={outOfRange !== ""} />
       <div className={outOfRange === "" ? "side-picture" : "side-picture side-away"}>
-        <Canvas
-          className="stage-host"
+        <Graph
           aria-roledescription={sideBySideText.graphRole}
           aria-label={sideBySideText.graph(letter)}
-          mount={pane.mountStage}
-          onMounted={ignore}
+          model={pane.graph}
         >
           <MarkedText text={sideBySideText.keys} as="kbd" />
-        </Canvas>
+        </Graph>
         <PaneNodes letter={letter} pane={pane} />
         {outOfRange !== "" && <p className="side-note">{outOfRange}</p>}
       </div>

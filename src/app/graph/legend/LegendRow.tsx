@@ -6,7 +6,7 @@ import { useCallback, useId, useRef, useState, useSyncExternalStore } from "reac
 import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.ts";
 import { looksOf } from "../../../core/picture/theme/index.ts";
 import { originTraits } from "../../../core/stream/protocol/index.ts";
-import type { StageControls } from "../../store/index.ts";
+import type { StageControls } from "../stage/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";

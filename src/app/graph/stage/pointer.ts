@@ -3,7 +3,7 @@
  * sequence and the timeline all use it. Positions are in units of the picture.
  */
 import { type Point, distance } from "../../../core/base/index.ts";
-import { isExtraClick } from "../../browser/index.ts";
+import { isExtraClick } from "../../browser/double-click.ts";
 
 interface PointerPress {
   readonly isFinger: boolean;

@@ -2,7 +2,7 @@
 import { nameOf } from "../../../core/stream/cluster/index.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
-import type { MountedStage } from "../../store/index.ts";
+import type { StageControls } from "../../graph/stage/index.ts";
 import { NodeFacts, RaftSection } from "./NodeFacts.tsx";
 import { NodeHead } from "./NodeHead.tsx";
 import { Peers } from "./Peers.tsx";
@@ -10,7 +10,7 @@ import { RoleHistory } from "./RoleHistory.tsx";
 import { inspectorText } from "./inspector.text.ts";
 import "./inspector.css";
 
-export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
+export function InspectorTab({ stage }: { stage: StageControls | undefined }) {
   const selected = useAppStore((state) => state.selected);
   const cluster = useAppStore((state) => state.cluster);
   const eventLog = useAppStore((state) => state.session?.eventLog);

@@ -7,13 +7,13 @@ import {
   nameOf,
   statusOf,
 } from "../../../core/stream/cluster/index.ts";
-import type { MountedStage } from "../../store/index.ts";
+import type { StageControls } from "../../graph/stage/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { nodeStatusText } from "../../../core/picture/scene/index.ts";
 import { Button, Icon, StatusGlyph } from "../../ui/controls/index.ts";
 
-export function NodeHead(props: { node: ClusterNode; stage: MountedStage | undefined }) {
+export function NodeHead(props: { node: ClusterNode; stage: StageControls | undefined }) {
   const { node, stage } = props;
   const status = statusOf(node);
   const isOld = useAppStore((state) => state.isLastKnown) || node.isStale;
@@ -40,7 +40,7 @@ export function NodeHead(props: { node: ClusterNode; stage: MountedStage | undef
   );
 }
 
-function PinButton({ stage, uuid }: { stage: MountedStage; uuid: string }) {
+function PinButton({ stage, uuid }: { stage: StageControls; uuid: string }) {
   const isPinned = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
     () => stage.isPinned(uuid),

@@ -18,7 +18,11 @@ export function cutKey({ from, to }: ReportedCut): string {
 }
 
 /** Whether the source says that the link between two members is cut, in either direction. */
-export function isLinkCut({ cuts = [] }: { readonly cuts?: readonly KnownCut[] | undefined }, a: string, b: string): boolean {
+export function isLinkCut(
+  { cuts = [] }: { readonly cuts?: readonly KnownCut[] | undefined },
+  a: string,
+  b: string,
+): boolean {
   return cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
 }
 

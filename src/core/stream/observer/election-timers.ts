@@ -33,7 +33,7 @@ import {
 } from "../protocol/index.ts";
 import type { KnownTimer, LastHeartbeat, ShownTimers } from "../../picture/overlays/index.ts";
 import { HeartbeatRecords } from "./heartbeat-records.ts";
-import { MemberRecords } from "./member-records.ts";
+import { type DatedRecord, MemberRecords } from "./member-records.ts";
 import type { Observer } from "./observer.ts";
 import { TimerRestarts } from "./timer-restarts.ts";
 

@@ -1,4 +1,12 @@
-export { SPLIT_NODES_LIMIT, canSplit, freshCutAt, reportedSplit, splitAmong, splitAt, splitDuring } from "./split.ts";
+export {
+  SPLIT_NODES_LIMIT,
+  canSplit,
+  freshCutAt,
+  reportedSplit,
+  splitAmong,
+  splitAt,
+  splitDuring,
+} from "./split.ts";
 export { type SplitLeaders, commitText, findCommitter, splitLeaders } from "./split-text.ts";
 export { cutNetworkOf } from "./cut-network.ts";
 export { splitSentence } from "./split-sentence.ts";

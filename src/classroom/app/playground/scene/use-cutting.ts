@@ -1,6 +1,6 @@
 /** The pointer in the ring: a click selects a link, and a stroke across the cluster splits it. */
 import { type MouseEvent, type PointerEvent, useRef, useState } from "react";
-import { isRepeatedClick } from "../../../../app/browser/index.ts";
+import { isRepeatedClick } from "../../../../app/browser/double-click.ts";
 import { type Point, distance } from "../../../../core/base/index.ts";
 import { hasSelection } from "../../../../app/store/index.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";

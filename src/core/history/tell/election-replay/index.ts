@@ -1,4 +1,15 @@
-export { type ElectionReplay, type Refusal, type Replay, type ReplayStep, type RequestReplay, type ReturnReplay, type ReturnView, type WriteReplay, type WriteView, formatExactOffset } from "./replay.ts";
+export {
+  type ElectionReplay,
+  type Refusal,
+  type Replay,
+  type ReplayStep,
+  type RequestReplay,
+  type ReturnReplay,
+  type ReturnView,
+  type WriteReplay,
+  type WriteView,
+  formatExactOffset,
+} from "./replay.ts";
 export { replayElection } from "./replay-election.ts";
 export { withTimerStep } from "./timer-step.ts";
 export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";
