@@ -8,7 +8,7 @@ import {
 } from "../app/browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
 import { followReplayLinks } from "../app/slow-motion/index.ts";
-import { hostAndPort } from "../app/sources/index.ts";
+import { hostAndPort } from "../app/sources/socket.ts";
 import { type AppState, watchedUrl } from "../app/store/index.ts";
 import { openSharedAtIncident } from "../app/share/open-at-incident.ts";
 import { embed } from "../app/embed/embed.ts";

@@ -13,7 +13,7 @@ import {
   writeStored,
 } from "../app/browser/index.ts";
 import { addressOfRecording } from "../app/browser/links.ts";
-import { createBrowserEnvironment } from "../app/sources/index.ts";
+import { createServedEnvironment } from "../app/sources/index.ts";
 
 const TOO_MANY_RECORDINGS =
   "The link names more than two recordings, and no more than two can be side by side: " +
@@ -110,7 +110,7 @@ function warnAboutThird({ store }: RunningApp): void {
  */
 function createPaneApp(recording: string | undefined): RunningApp {
   const app = createApp({
-    environment: createBrowserEnvironment(),
+    environment: createServedEnvironment(),
     preferences: createPreferences({}),
     visit: {
       requestedExporter: undefined,

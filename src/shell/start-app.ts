@@ -2,7 +2,7 @@
 import { type RunningApp, createApp } from "./create-app.ts";
 import { captureOf, hasCapture } from "../app/capture/capture.ts";
 import {
-  createBrowserEnvironment,
+  createServedEnvironment,
   isServedFile,
   keepExporterTokens,
   meetServer,
@@ -75,7 +75,7 @@ export async function startApp(): Promise<RunningApp> {
   const needsLink = serverAccess.getState().isRefused && (namesServedFile || !namesSource);
 
   const app = createApp({
-    environment: createBrowserEnvironment(() => !announcesAlarms()),
+    environment: createServedEnvironment(() => !announcesAlarms()),
     preferences: createPreferences(),
     visit: {
       requestedExporter: address.exporter,

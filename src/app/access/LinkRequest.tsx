@@ -3,7 +3,7 @@ import { useId, useState } from "react";
 import { useStore } from "zustand";
 import { withoutPunctuation } from "../../core/base/index.ts";
 import { readAddress, readMetaTag } from "../browser/index.ts";
-import { isUrl } from "../sources/index.ts";
+import { isUrl } from "../sources/socket.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { AddressField, Button } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";

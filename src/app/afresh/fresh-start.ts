@@ -7,7 +7,7 @@ import { pastSince } from "../../core/stream/merge/past-since.ts";
 import type { Frame } from "../../core/stream/protocol/index.ts";
 import { readPast, writePast } from "../../core/stream/relay/index.ts";
 import { readStoredJson } from "../browser/index.ts";
-import { withoutToken } from "../sources/index.ts";
+import { withoutToken } from "../sources/socket.ts";
 
 /**
  * Maps each exporter's URL to the Unix time, by the source's clock, at which the viewer last

@@ -1,6 +1,6 @@
 /** The other names of `?exporter=`, and `&port=`. */
 import { expect, test } from "vitest";
-import { parseExporters } from "../sources/index.ts";
+import { parseExporters } from "../sources/socket.ts";
 import { withoutAliases } from "./exporter-aliases.ts";
 import { readAddress, withSource } from "./page-address.ts";
 

@@ -3,7 +3,7 @@
  * may follow `#`.
  */
 import { joinAddresses, withoutPunctuation } from "../../core/base/index.ts";
-import { exportersIn, withoutToken } from "../sources/index.ts";
+import { exportersIn, withoutToken } from "../sources/socket.ts";
 import type { LessonPlace } from "../store/index.ts";
 import { showAddress } from "./screen-history.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodePosition } from "../../core/base/index.ts";
-import { parseExporter } from "../sources/index.ts";
+import { parseExporter } from "../sources/socket.ts";
 import { type SourceName, RECENT_LIMIT } from "../store/index.ts";
 import { createPreferences } from "./index.ts";
 

@@ -6,7 +6,7 @@ import { duration, displayText } from "../../core/base/index.ts";
 import { type Capture, captureOf } from "./capture.ts";
 import { KEPT_BYTES } from "./closed-sessions.ts";
 import type { SavedSession } from "./session-storage.ts";
-import { hostAndPort } from "../sources/index.ts";
+import { hostAndPort } from "../sources/socket.ts";
 import { captureText } from "./capture.text.ts";
 import { usePassFocusOn } from "../ui/pass-focus-on.ts";
 import { usePage } from "../ui/page/index.ts";

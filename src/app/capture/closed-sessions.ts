@@ -1,7 +1,7 @@
 /** The saved sessions that no tab writes any more: which of them are kept, and how one is read. */
 import { instant } from "../../core/base/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../core/stream/recording/index.ts";
-import { hostAndPort } from "../sources/index.ts";
+import { hostAndPort } from "../sources/socket.ts";
 import { captureText } from "./capture.text.ts";
 import { endedMark } from "./open-sessions.ts";
 import type { RecordedLine } from "./recorded-line.ts";

@@ -17,7 +17,7 @@ import {
   deflateText,
   toBase64Url,
 } from "../files/open/index.ts";
-import { type SourceStatus, hostAndPort } from "../sources/index.ts";
+import { hostAndPort, type SourceStatus } from "../sources/socket.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { type RecentFrames, type RecordedLine, openingLines } from "./recorded-line.ts";
 

@@ -3,7 +3,8 @@ import { type Instant, START } from "../../core/base/index.ts";
 import type { DecodeError } from "../../core/stream/protocol/index.ts";
 import { carriedProblems } from "../../core/stream/observer/index.ts";
 import { LINE, type LineKind, delayText, keyframeOf } from "../../core/stream/recording/index.ts";
-import type { SourceStatus, Tap } from "../sources/index.ts";
+import type { Tap } from "../sources/index.ts";
+import type { SourceStatus } from "../sources/socket.ts";
 import type { Session } from "../store/index.ts";
 
 export interface RecordedLine {

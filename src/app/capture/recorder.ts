@@ -7,7 +7,7 @@ import {
   createLineWriter,
   headerLine,
 } from "../../core/stream/recording/index.ts";
-import type { BrowserEnvironment } from "../sources/index.ts";
+import type { BrowserEnvironment } from "../sources/socket.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import { type RecordingOutput, mayHoldBackFiles } from "./file-output.ts";
 

@@ -1,6 +1,7 @@
 /** The buttons that only the page of `raftglass demo` has. */
 import { readAddress } from "../browser/index.ts";
-import { hostAndPort, serverFacts } from "../sources/index.ts";
+import { serverFacts } from "../sources/index.ts";
+import { hostAndPort } from "../sources/socket.ts";
 import type { AppState } from "../store/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { OverflowButton } from "../ui/OverflowButton.tsx";

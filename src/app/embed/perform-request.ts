@@ -1,6 +1,6 @@
 /** Performs a request of the embedding page; returns a sentence if that is impossible. */
 import { instant } from "../../core/base/index.ts";
-import { parseExporters } from "../sources/index.ts";
+import { parseExporters } from "../sources/socket.ts";
 import type { Actions, LessonPlace, AppStore } from "../store/index.ts";
 import type { EmbedRequest, LoadTarget } from "./embed-request.ts";
 

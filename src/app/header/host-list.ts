@@ -1,6 +1,6 @@
 /** The text of the host field, which never shows a secret token. */
 import { splitAddresses, trimAddress } from "../../core/base/index.ts";
-import { hostAndPort, parseExporters, withoutToken } from "../sources/index.ts";
+import { hostAndPort, parseExporters, withoutToken } from "../sources/socket.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 
 /**

@@ -1,6 +1,7 @@
 /** The menu items of the source: choose another one, or leave it. */
 import { displayText, splitAddresses } from "../../core/base/index.ts";
-import { hostAndPort, serverFacts } from "../sources/index.ts";
+import { serverFacts } from "../sources/index.ts";
+import { hostAndPort } from "../sources/socket.ts";
 import type { Actions, AppState } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import type { MenuGroup } from "../ui/MenuList.tsx";

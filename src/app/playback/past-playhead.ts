@@ -2,7 +2,7 @@
 import type { Instant } from "../../core/base/index.ts";
 import { isLeading } from "../../core/stream/cluster/index.ts";
 import { type SeekableRange, type StepUnit, stepFrom } from "../../core/history/playhead/index.ts";
-import type { BrowserEnvironment } from "../sources/index.ts";
+import type { BrowserEnvironment } from "../sources/socket.ts";
 import {
   type Playhead,
   type Session,

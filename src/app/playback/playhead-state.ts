@@ -1,7 +1,7 @@
 /** Rebuilds the state that the store had at an earlier instant. */
 import { type Instant, instant } from "../../core/base/index.ts";
 import { PastObserver, createPastEventLog } from "../../core/history/playhead/index.ts";
-import type { SourceStatus } from "../sources/index.ts";
+import type { SourceStatus } from "../sources/socket.ts";
 import { type Session, type AppState, lastConfirmation } from "../store/index.ts";
 import { describeConnection } from "../ui/status/index.ts";
 

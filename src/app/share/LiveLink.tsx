@@ -1,13 +1,8 @@
 /** The live link's buttons in the share panel, and the dialog that shows the link to a hall. */
 import { useState } from "react";
 import { readAddress, readMetaTag } from "../browser/index.ts";
-import {
-  exportersIn,
-  serverAccess,
-  serverFacts,
-  takesServerToken,
-  withKeptToken,
-} from "../sources/index.ts";
+import { serverAccess, serverFacts, takesServerToken, withKeptToken } from "../sources/index.ts";
+import { exportersIn } from "../sources/socket.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { copyText } from "../ui/copy-text.ts";

@@ -3,7 +3,8 @@
  * so the link points to the member that is being watched now.
  */
 import { readMetaTag } from "../browser/index.ts";
-import { exportersIn, serverFacts } from "../sources/index.ts";
+import { serverFacts } from "../sources/index.ts";
+import { exportersIn } from "../sources/socket.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 
 export interface LinkPage {

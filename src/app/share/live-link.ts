@@ -4,7 +4,7 @@
  */
 import { type ServerFacts, joinAddresses } from "../../core/base/index.ts";
 import { withParameters } from "../browser/index.ts";
-import { exportersIn, isLoopbackUrl, withToken } from "../sources/index.ts";
+import { exportersIn, isLoopbackUrl, withToken } from "../sources/socket.ts";
 
 export interface LiveLinkFacts {
   /** The page's address as this viewer reaches it. */

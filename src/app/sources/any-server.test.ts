@@ -6,7 +6,7 @@ import { LOOPBACK } from "../../../tests/support/app/live-fixture.ts";
 import { withPast } from "../../core/stream/relay/index.ts";
 import type { RelayMemory, SocketHandlers } from "./environment.ts";
 import { liveSource } from "./live.ts";
-import type { Close } from "./source.ts";
+import type { Close } from "./connection.ts";
 
 type Serve = (socket: FakeSocket) => void;
 

@@ -3,7 +3,7 @@ import type { OwnDelay } from "../../core/base/index.ts";
 import { type DecodeError, notTextSentence } from "../../core/stream/protocol/index.ts";
 import type { ExporterLink, PageAccess, StreamPosition } from "../../core/stream/relay/index.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
-import type { Close } from "./source.ts";
+import type { Close } from "./connection.ts";
 
 export interface SocketClosed {
   readonly code: number;

@@ -9,7 +9,7 @@ export {
   withoutToken,
   isUrl,
 } from "./address.ts";
-export { createBrowserEnvironment } from "./browser-environment.ts";
+export { createServedEnvironment } from "./served-environment.ts";
 export type { BrowserEnvironment } from "./environment.ts";
 export { ClusterConnection } from "./cluster-source.ts";
 export { liveSource } from "./live.ts";
@@ -28,17 +28,12 @@ export {
 } from "./own-server.ts";
 export { hasPast, sourceWithPast } from "./source-with-past.ts";
 export type {
-  BlockedReason,
-  Close,
   ClusterExporters,
-  OfflineReason,
   OpenSource,
   ReplayEnd,
   SavedPast,
   Sink,
   Source,
-  SourceStatus,
   Tap,
 } from "./source.ts";
-export { isFailedAttempt } from "./source.ts";
 export { keepExporterTokens, withKeptToken } from "./exporter-tokens.ts";

@@ -14,7 +14,7 @@ import {
 } from "./reconnection.ts";
 import { watchForRestart } from "./restart-watch.ts";
 import { type AttemptHandlers, type Route, attemptRoute } from "./route.ts";
-import type { Close, OpenSource, Sink, Source, SourceStatus } from "./source.ts";
+import type { Close, Connection, FrameSink, SourceStatus } from "./connection.ts";
 
 interface LiveOptions {
   /**
@@ -29,7 +29,7 @@ export function liveSource(
   url: string,
   environment: BrowserEnvironment,
   options: LiveOptions = {},
-): Source {
+): { open(sink: FrameSink): Connection } {
   return {
     open: (sink) => new LiveConnection(url, environment, sink, options).begin(),
   };
@@ -44,7 +44,7 @@ const noop: Close = () => undefined;
 class LiveConnection {
   readonly #limits: ConnectionLimits;
   readonly #environment: BrowserEnvironment;
-  readonly #sink: Sink;
+  readonly #sink: FrameSink;
   readonly #start: number;
   readonly #route: Route;
   #phase: ConnectionPhase;
@@ -58,7 +58,7 @@ class LiveConnection {
   #cancelCheck = noop;
   #stopListening: readonly Close[] = [];
 
-  constructor(url: string, environment: BrowserEnvironment, sink: Sink, options: LiveOptions) {
+  constructor(url: string, environment: BrowserEnvironment, sink: FrameSink, options: LiveOptions) {
     const { start = environment.now(), asksPast = false } = options;
     // The page's own server may be a proxy for an exporter that the browser can't reach.
     const proxy = environment.findProxy?.(url);
@@ -80,7 +80,7 @@ class LiveConnection {
     this.#phase = firstPhase(this.#context());
   }
 
-  begin(): OpenSource {
+  begin(): Connection {
     this.#stopListening = (["online", "offline", "visible", "hidden"] as const).map((type) =>
       this.#environment.on(type, () => this.#handle({ type })),
     );
@@ -265,7 +265,7 @@ class LiveConnection {
         onRefusal: (refusal, bytes, data) => {
           const at = this.now();
           this.#lastFrameAt = at;
-          sink.onRefusal(at, refusal, bytes, data);
+          sink.onRefusal?.(at, refusal, bytes, data);
         },
         onExporterLink: (link) => this.#reportLink(link),
         onNewHandshake: () => this.#handle({ type: "new-handshake" }),

@@ -4,10 +4,10 @@ import { expect, test } from "vitest";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { createFakeSink } from "../../../tests/support/app/fake-sink.ts";
 import { liveSource } from "./live.ts";
-import type { OpenSource, SourceStatus } from "./source.ts";
+import type { Connection, SourceStatus } from "./connection.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";
 
-type Act = (environment: FakeEnvironment, open: OpenSource) => void;
+type Act = (environment: FakeEnvironment, open: Connection) => void;
 
 /** What the network, the exporter and the user can do, in words for a failing run. */
 const ACTS: Record<string, Act> = {

@@ -6,7 +6,7 @@ import { type Instant, backoffDelay, duration, later, since } from "../../core/b
 import { failuresAfter } from "../../core/stream/relay/index.ts";
 import type { ConnectionLimits } from "./address-space.ts";
 import type { LocalNetworkPermission, SocketClosed } from "./environment.ts";
-import type { BlockedReason, OfflineReason, SourceStatus } from "./source.ts";
+import type { BlockedReason, OfflineReason, SourceStatus } from "./connection.ts";
 
 export const CONNECT_MS = duration(10_000);
 /** How long to wait while the browser asks the user for permission. */

@@ -9,7 +9,7 @@ import { isLoopbackUrl } from "./address.ts";
 import { type BrowserEnvironment, PROBE_MS, type SocketHandlers } from "./environment.ts";
 import { CONNECT_MS } from "./reconnection.ts";
 import type { Route } from "./route.ts";
-import type { Close } from "./source.ts";
+import type { Close } from "./connection.ts";
 
 /** A pause is a share of the time since the last change, because most restarts come at once. */
 interface Pause {

@@ -20,7 +20,8 @@ import type { BrowserEnvironment } from "./environment.ts";
 import { GapFiller } from "./gap-filler.ts";
 import { SavedNames } from "./saved-names.ts";
 import { movedStatus } from "./source-with-past.ts";
-import type { Close, ReplayEnd, SavedPast, Sink, SourceStatus } from "./source.ts";
+import type { ReplayEnd, SavedPast, Sink } from "./source.ts";
+import type { Close, SourceStatus } from "./connection.ts";
 
 interface ResumptionDeps {
   readonly sink: Sink;

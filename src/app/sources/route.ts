@@ -19,7 +19,7 @@ import {
   type SocketClosed,
   type SocketHandlers,
 } from "./environment.ts";
-import type { Close } from "./source.ts";
+import type { Close } from "./connection.ts";
 
 /** The ways to an exporter, and what earlier attempts have learnt about them. */
 export interface Route extends AttemptMemory {

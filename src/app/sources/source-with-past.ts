@@ -1,7 +1,8 @@
 /** The source of followed logs, which begins with their whole past and may revise it. */
 import { type Instant, instant } from "../../core/base/index.ts";
 import { PAST_PARAMETER, type Past, readPast } from "../../core/stream/relay/index.ts";
-import type { Source, SourceStatus } from "./source.ts";
+import type { Source } from "./source.ts";
+import type { SourceStatus } from "./connection.ts";
 
 /** Whether the URL asks the exporter for its past. */
 export function hasPast(url: string): boolean {

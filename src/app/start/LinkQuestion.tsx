@@ -1,7 +1,7 @@
 /** Asks whether a link may open something from another server. */
 import { useEffect, useId, useRef } from "react";
 import { displayText, splitAddresses } from "../../core/base/index.ts";
-import { withoutToken } from "../sources/index.ts";
+import { withoutToken } from "../sources/socket.ts";
 import { startText } from "./start.text.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { useActions } from "../ui/page/index.ts";

@@ -11,7 +11,7 @@ import {
 } from "../../core/stream/failure-detector/index.ts";
 import { type Cluster, isFromLogs } from "../../core/stream/cluster/index.ts";
 import { type Instant, since } from "../../core/base/index.ts";
-import type { SourceStatus } from "../sources/index.ts";
+import type { SourceStatus } from "../sources/socket.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session } from "./session.ts";
 

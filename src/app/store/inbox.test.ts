@@ -6,7 +6,7 @@ import { type Message, type NodeReport, encode } from "../../core/stream/protoco
 import { anyMessage } from "../../../tests/support/core/index.ts";
 import { pattern, toldWin, winSource } from "../../../tests/support/core/wins.ts";
 import { createEventLog } from "../../core/stream/event-log/index.ts";
-import type { SourceStatus } from "../sources/index.ts";
+import type { SourceStatus } from "../sources/socket.ts";
 import { createAppStore } from "./index.ts";
 import { Inbox } from "./inbox.ts";
 import { REFUSALS_LIMIT } from "../../core/stream/observer/message-counts.ts";

@@ -7,7 +7,7 @@ import type { Intake } from "../../core/history/intake/index.ts";
 import { CATCH_UP_MS } from "../../core/stream/observer/index.ts";
 import type { DecodeResult, Frame } from "../../core/stream/protocol/index.ts";
 import type { Delay } from "../../core/stream/recording/index.ts";
-import type { BrowserEnvironment, SourceStatus } from "../sources/index.ts";
+import type { BrowserEnvironment, SourceStatus } from "../sources/socket.ts";
 import type { SourceClock } from "./source-clock.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** What the open source is called, in a form that is safe to display. */
 import { displayText } from "../../core/base/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
-import { hostAndPort } from "../sources/index.ts";
+import { hostAndPort } from "../sources/socket.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session } from "./session.ts";
 

@@ -3,7 +3,7 @@
  * itself is in `classroom/app`.
  */
 import type { Instant } from "../../core/base/index.ts";
-import type { Close } from "../sources/index.ts";
+import type { Close } from "../sources/socket.ts";
 
 export interface SimulationPlayback {
   readonly playing: boolean;

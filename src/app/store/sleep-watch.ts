@@ -4,7 +4,7 @@
  * On some systems the page's clock runs on in a sleep, so a long stall counts as one too.
  */
 import { type Instant, instant } from "../../core/base/index.ts";
-import type { BrowserEnvironment, SourceStatus } from "../sources/index.ts";
+import type { BrowserEnvironment, SourceStatus } from "../sources/socket.ts";
 import { isRelayed } from "./connection-phase.ts";
 
 /**

@@ -9,7 +9,7 @@ import {
   type TimeSpan,
   binaryFrameError,
 } from "../../../src/app/sources/environment.ts";
-import type { Close } from "../../../src/app/sources/source.ts";
+import type { Close } from "../../../src/app/sources/socket.ts";
 
 export class FakeSocket {
   state: "connecting" | "open" | "closed" = "connecting";

@@ -1,7 +1,7 @@
 /** For tests: a live session into which the test feeds frames. */
 import { type Instant, instant } from "../../../src/core/base/index.ts";
 import { type EventLog, createEventLog } from "../../../src/core/stream/event-log/index.ts";
-import type { SourceStatus } from "../../../src/app/sources/index.ts";
+import type { SourceStatus } from "../../../src/app/sources/socket.ts";
 import {
   type Session,
   type AppStore,

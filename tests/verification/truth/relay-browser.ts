@@ -1,7 +1,8 @@
 /** Connects the page's real live source to a relay in memory. */
 import type { RelayHub } from "../../../server/relay/relay-hub.ts";
 import { PACKET_FORMAT } from "../../../server/relay/stream-format.ts";
-import { type Close, type Source, liveSource } from "../../../src/app/sources/index.ts";
+import type { Source } from "../../../src/app/sources/index.ts";
+import { liveSource, type Close } from "../../../src/app/sources/socket.ts";
 import { OwnDelay } from "../../../src/core/base/index.ts";
 import { RELAY_PARAMETER, type StreamPosition } from "../../../src/core/stream/relay/index.ts";
 import type { WorldClock } from "./world-clock.ts";

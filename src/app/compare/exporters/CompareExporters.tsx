@@ -3,7 +3,7 @@ import { type SubmitEvent, useEffect, useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { trimAddress } from "../../../core/base/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
-import { hostAndPort, withoutToken } from "../../sources/index.ts";
+import { hostAndPort, withoutToken } from "../../sources/socket.ts";
 import { exportersText } from "./exporters.text.ts";
 import { ComparisonTable } from "./ComparisonTable.tsx";
 import { addExporter, setExporters, setOwnExporter, exporterChoice } from "./chosen-exporters.ts";

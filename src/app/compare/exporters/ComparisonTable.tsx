@@ -6,7 +6,7 @@ import type {
   NodeComparison,
   ReportedStatus,
 } from "../../../core/history/tell/compare/index.ts";
-import { hostAndPort } from "../../sources/index.ts";
+import { hostAndPort } from "../../sources/socket.ts";
 import { exportersText } from "./exporters.text.ts";
 import { Icon, IconButton, Observed, StatusGlyph } from "../../ui/controls/index.ts";
 import { removeExporter } from "./chosen-exporters.ts";

@@ -5,7 +5,7 @@
 import { createStore } from "zustand/vanilla";
 import { type Result, fail, ok } from "../../../core/base/index.ts";
 import { readAddress, updateAddress } from "../../browser/index.ts";
-import { parseExporter, withoutToken } from "../../sources/index.ts";
+import { parseExporter, withoutToken } from "../../sources/socket.ts";
 
 interface ExporterChoice {
   /** The URLs of the exporters that are being compared. They may contain a secret token. */

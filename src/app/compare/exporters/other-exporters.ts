@@ -3,10 +3,9 @@ import {
   type ClusterExporters,
   type OpenSource,
   type Sink,
-  type SourceStatus,
-  createBrowserEnvironment,
-  liveSource,
+  createServedEnvironment,
 } from "../../sources/index.ts";
+import { liveSource, type SourceStatus } from "../../sources/socket.ts";
 import { type Instant, fail } from "../../../core/base/index.ts";
 import { Observer } from "../../../core/stream/observer/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
@@ -65,7 +64,7 @@ export class OtherExporter implements Sink {
     this.url = url;
     this.#source =
       shared === undefined
-        ? liveSource(url, createBrowserEnvironment()).open(this)
+        ? liveSource(url, createServedEnvironment()).open(this)
         : { now: () => shared.connectionTime(), close: shared.listen(url, this) };
   }
 

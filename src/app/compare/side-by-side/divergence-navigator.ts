@@ -11,7 +11,7 @@ import {
   describeDivergence,
   DifferenceSearch,
 } from "../../../core/history/tell/compare/index.ts";
-import type { SourceStatus } from "../../sources/index.ts";
+import type { SourceStatus } from "../../sources/socket.ts";
 
 export type DivergenceView =
   /** The recordings are being compared. `percent` is the progress, as a whole number. */

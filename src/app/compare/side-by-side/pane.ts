@@ -12,7 +12,7 @@ import {
   type SeekableRange,
   stepFrom,
 } from "../../../core/history/playhead/index.ts";
-import type { SourceStatus } from "../../sources/index.ts";
+import type { SourceStatus } from "../../sources/socket.ts";
 import {
   type Playhead,
   type Session,

@@ -1,6 +1,7 @@
 /** Fetches a recording from a URL, and explains why that is impossible or failed. */
 import { type Result, fail, ok, displayText } from "../../../core/base/index.ts";
-import { fetchFromServer, isServedFile, isUrl } from "../../sources/index.ts";
+import { fetchFromServer, isServedFile } from "../../sources/index.ts";
+import { isUrl } from "../../sources/socket.ts";
 
 const URL_LENGTH = 2_000;
 const STALL_MS = 20_000;

@@ -1,7 +1,8 @@
 /** Plays a recording as the page's source, as soon as its first frame has been read. */
 import { type Instant, displayText, instant } from "../../../core/base/index.ts";
 import type { Frame } from "../../../core/stream/protocol/index.ts";
-import type { BrowserEnvironment, Source } from "../../sources/index.ts";
+import type { Source } from "../../sources/index.ts";
+import type { BrowserEnvironment } from "../../sources/socket.ts";
 import type { SourceName, AppStore, SourceExtras } from "../../store/index.ts";
 import { openPlayhead } from "../../playback/index.ts";
 import type { SessionLogs } from "../../store/session-logs.ts";

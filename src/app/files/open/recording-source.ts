@@ -4,7 +4,8 @@
  */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import { type RecordingEntry, readDelay } from "../../../core/stream/recording/index.ts";
-import type { Close, BrowserEnvironment, OpenSource, Sink, Source } from "../../sources/index.ts";
+import type { OpenSource, Sink, Source } from "../../sources/index.ts";
+import type { BrowserEnvironment, Close } from "../../sources/socket.ts";
 import type { TimeMarker } from "../../store/index.ts";
 import type { EntrySource } from "../reading/entry-reader.ts";
 

@@ -1,7 +1,8 @@
 /** Describes how the cluster's other exporters are doing, and finds further ones to try. */
 import { type ClusterNode, nameOf } from "../../../core/stream/cluster/index.ts";
 import { originTraits } from "../../../core/stream/protocol/index.ts";
-import { hasNewToken, hostAndPort, validExporters } from "../../sources/index.ts";
+import { hasNewToken } from "../../sources/index.ts";
+import { hostAndPort, validExporters } from "../../sources/socket.ts";
 import { type AppState, watchedUrl } from "../../store/index.ts";
 import { otherExportersText } from "./alarms.text.ts";
 

@@ -7,7 +7,7 @@ import type { Duration, Instant } from "../../../core/base/index.ts";
 import type { DrawnMoment } from "../../../core/picture/order/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "../../../core/stream/cluster/index.ts";
 import { NO_COUNTS, type ProtocolCounts } from "../../../core/stream/observer/index.ts";
-import type { SourceStatus } from "../../sources/index.ts";
+import type { SourceStatus } from "../../sources/socket.ts";
 import type { Slice } from "./slice.ts";
 
 /** What the graph and the header show, as soon as it changes. */

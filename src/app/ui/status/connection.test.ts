@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { INITIAL_STATE } from "../../../../tests/support/app/fake-store.ts";
 import { duration, instant } from "../../../core/base/index.ts";
-import type { BlockedReason, OfflineReason, SourceStatus } from "../../sources/index.ts";
+import type { BlockedReason, OfflineReason, SourceStatus } from "../../sources/socket.ts";
 import type { Connection, SourceName, AppState } from "../../store/index.ts";
 import { NO_COUNTS } from "../../../core/stream/observer/index.ts";
 import { LIVE, fakeSession } from "../../../../tests/support/app/fake-session.ts";

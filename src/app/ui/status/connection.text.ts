@@ -1,7 +1,7 @@
 /** The texts that say what happened to the connection, and what to do. */
 import { type Duration, displayText, maskSecrets } from "../../../core/base/index.ts";
 import { closeAdvice, shellAddress } from "../../../core/stream/relay/index.ts";
-import type { BlockedReason, OfflineReason, SourceStatus } from "../../sources/index.ts";
+import type { BlockedReason, OfflineReason, SourceStatus } from "../../sources/socket.ts";
 import { inSeconds, silenceText } from "../../store/silence.text.ts";
 import type { Connection } from "../../store/index.ts";
 

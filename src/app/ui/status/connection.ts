@@ -1,6 +1,6 @@
 /** Describes the connection in the page's words, from the facts in the store. */
 import { type Instant, duration, since } from "../../../core/base/index.ts";
-import { hostAndPort } from "../../sources/index.ts";
+import { hostAndPort } from "../../sources/socket.ts";
 import {
   type ConnectionFacts,
   type OpenPhase,

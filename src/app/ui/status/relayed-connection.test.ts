@@ -5,7 +5,7 @@ import { instant } from "../../../core/base/index.ts";
 import { Timeline } from "../../../core/picture/timeline/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { liveSource } from "../../sources/index.ts";
+import { liveSource } from "../../sources/socket.ts";
 import { describeConnection } from "./connection.ts";
 import { LIVE } from "../../../../tests/support/app/fake-session.ts";
 import { createAppStore, type Connection } from "../../store/index.ts";

@@ -11,7 +11,7 @@ import {
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import { type SetupOptions, decodeRun } from "../../core/simulation/index.ts";
 import type { SessionController } from "../../../app/store/session-controller.ts";
-import type { BrowserEnvironment } from "../../../app/sources/index.ts";
+import type { BrowserEnvironment } from "../../../app/sources/socket.ts";
 import type { Session, SourceName, AppStore } from "../../../app/store/index.ts";
 import {
   type SimulationControls,

@@ -9,7 +9,7 @@ import { usePage, useAppStore, useStepKeys } from "../../../../app/ui/page/index
 import type { AppState, AppStore, LessonPlace } from "../../../../app/store/index.ts";
 import { type ProjectorView, finishedStep } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
-import { createBrowserEnvironment } from "../../../../app/sources/index.ts";
+import { createServedEnvironment } from "../../../../app/sources/index.ts";
 import { instantOf, runAddress } from "../../simulation/index.ts";
 import { type SideColumn, playground, usePlayground, closeSide } from "../playground-state.ts";
 import { captionControls, showAnswer } from "./caption-controls.ts";
@@ -67,7 +67,7 @@ export function useCaptions(projector: ProjectorView) {
 
 /** A lecture's runs are stored in its address, which must follow what is typed into the editor. */
 function keepEditsInLecture(store: AppStore, place: LessonPlace): () => void {
-  const address = runAddress(createBrowserEnvironment(), (text) => setLectureRun(place.step, text));
+  const address = runAddress(createServedEnvironment(), (text) => setLectureRun(place.step, text));
   const save = (side: SideColumn | undefined): void => {
     const { lesson, openedStep, simulation } = store.getState();
     // Until this item has opened, the editor and the run in view are those of the item before.

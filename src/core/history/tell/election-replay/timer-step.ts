@@ -18,7 +18,7 @@ import type { ElectionTimers } from "../../../stream/observer/index.ts";
 import { electionKindOf, habitsOf, hasElectionTimer } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
-import type { TimerRace, KnownTimer, KnownTimer } from "../../../picture/overlays/index.ts";
+import type { TimerRace, KnownTimer } from "../../../picture/overlays/index.ts";
 
 /** Two reports may be delayed so differently, as a share of the longest timeout. */
 const JITTER = 0.05;
