@@ -6,8 +6,8 @@ import { demoSetup, worldWithLeader } from "../server/classroom/simulation/clust
 import { runInRealTime } from "../server/classroom/simulation/real-time-pace.ts";
 import { demoReporting, demoSchedule } from "../server/classroom/simulation/simulated-demo.ts";
 import { createSimulationMessages } from "../server/classroom/simulation/simulation-exporter.ts";
-import { instant } from "../src/core/base/index.ts";
-import { createLineWriter, headerLine } from "../src/core/stream/recording/index.ts";
+import { instant } from "../src/viewer/core/base/index.ts";
+import { createLineWriter, headerLine } from "../src/workbench/core/stream/recording/index.ts";
 import { ownCpuMs } from "./command-cost.ts";
 import { sized } from "./form.ts";
 import { measureParsing } from "./million.ts";

@@ -1,8 +1,8 @@
 /** The page's entry point. README.md in this folder follows a message from socket to screen. */
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { reportFailure } from "./app/browser/index.ts";
-import { mergeDoubleClicks } from "./app/browser/double-click.ts";
+import { reportFailure } from "./workbench/app/browser/index.ts";
+import { mergeDoubleClicks } from "./viewer/app/input/double-click.ts";
 import { App } from "./shell/App.tsx";
 import { PageBoundary, PageFailure } from "./shell/PageBoundary.tsx";
 import { startApp } from "./shell/start-app.ts";

@@ -2,26 +2,30 @@
  * The timeline over an hour of 50 nodes with a million records, zoomed; and beside it what
  * anybody would write first: each change in the window a rectangle, each message counted.
  */
-import { EventLogHistory } from "../../src/core/history/intake/index.ts";
-import { instant, randomFrom } from "../../src/core/base/index.ts";
+import { EventLogHistory } from "../../src/workbench/core/history/intake/index.ts";
+import { instant, randomFrom } from "../../src/viewer/core/base/index.ts";
 import {
   type ClusterChange,
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
-} from "../../src/core/stream/cluster/index.ts";
-import { type TimeWindow, spanOf, windowPlacing } from "../../src/core/picture/axis/time-window.ts";
-import { PALETTES } from "../../src/core/picture/theme/index.ts";
+} from "../../src/viewer/core/cluster/index.ts";
+import {
+  type TimeWindow,
+  spanOf,
+  windowPlacing,
+} from "../../src/workbench/core/picture/axis/time-window.ts";
+import { PALETTES } from "../../src/viewer/core/picture/theme/index.ts";
 import {
   composeTimeline,
   Timeline,
   createTimelineScene,
   timelineIncidentsOf,
   measureTimeline,
-} from "../../src/core/picture/timeline/index.ts";
-import { RECORD, createEventLog } from "../../src/core/stream/event-log/index.ts";
-import { createTimelinePainter } from "../../src/app/timeline/canvas/timeline-painter.ts";
+} from "../../src/workbench/core/picture/timeline/index.ts";
+import { RECORD, createEventLog } from "../../src/viewer/core/event-log/index.ts";
+import { createTimelinePainter } from "../../src/workbench/app/timeline/canvas/timeline-painter.ts";
 
 const NODES = 50;
 const RECORDS = 1_000_000;

@@ -13,8 +13,8 @@ import {
 } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { fact, playhead, speedValue } from "../support/find.ts";
-import { shareText } from "../../src/app/share/export.text.ts";
-import { actionText } from "../../src/app/ui/actions/actions.text.ts";
+import { shareText } from "../../src/workbench/app/share/export.text.ts";
+import { actionText } from "../../src/workbench/app/ui/actions/actions.text.ts";
 import { brokenRulesText } from "../../src/classroom/app/broken-rules.text.ts";
 import {
   clusterText,

@@ -13,8 +13,8 @@ import {
 import { expect, test } from "../support/fixtures.ts";
 import { SUB_FOLDER } from "../support/servers.ts";
 import { playhead, speedValue } from "../support/find.ts";
-import { timeText } from "../../src/app/timeline/time.text.ts";
-import { incidentsText } from "../../src/app/incidents/incidents.text.ts";
+import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
 import { runText } from "../../src/classroom/app/simulation.text.ts";
 
 test.use({ hasTimeline: true });

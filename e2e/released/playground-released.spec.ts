@@ -2,8 +2,8 @@
 import type { Page } from "@playwright/test";
 import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
 import { clusterText, moreText } from "../../src/classroom/app/simulation.text.ts";
-import { timelineText } from "../../src/app/timeline/time.text.ts";
-import { headerText } from "../../src/app/header/header.text.ts";
+import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { headerText } from "../../src/workbench/app/header/header.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import {
   RUN,

@@ -4,8 +4,8 @@ import { fileURLToPath } from "node:url";
 import { openGroup, toOperatorView, toPlayground } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { saved } from "../support/saving.ts";
-import { shareText } from "../../src/app/share/export.text.ts";
-import { pageText } from "../../src/app/ui/page.text.ts";
+import { shareText } from "../../src/workbench/app/share/export.text.ts";
+import { pageText } from "../../src/workbench/app/ui/page.text.ts";
 import { runText } from "../../src/classroom/app/simulation.text.ts";
 
 const pathOf = (name: string): string =>

@@ -2,14 +2,14 @@
 import { expectAccessible } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { closeShare, copied, outputsOf, share, svgOf } from "../support/saving.ts";
-import { shareText } from "../../src/app/share/export.text.ts";
+import { shareText } from "../../src/workbench/app/share/export.text.ts";
 import { PRINTED_SECRETS } from "../../tests/support/core/printed-secrets.ts";
 import { SEED } from "../../tests/support/core/seed.ts";
 import { seededRandom } from "../../tests/support/core/seeded-random.ts";
-import { startText } from "../../src/app/start/start.text.ts";
-import { pageText } from "../../src/app/ui/page.text.ts";
+import { startText } from "../../src/workbench/app/start/start.text.ts";
+import { pageText } from "../../src/workbench/app/ui/page.text.ts";
 import { LOG_WITH_SECRETS, WRITES_WITH_SECRETS } from "../../tests/support/core/unknown-secrets.ts";
-import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
+import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
 import { sequenceOf } from "../support/sequence.ts";
 import { later } from "../support/page-clock.ts";
 import { UUIDS, event, nodechange } from "../support/wire.ts";

@@ -11,12 +11,12 @@ import {
   nodechange,
   state,
 } from "../support/wire.ts";
-import { nodesText } from "../../src/app/panels/nodes/nodes.text.ts";
-import { inspectorText } from "../../src/app/panels/inspector/inspector.text.ts";
-import { pageText } from "../../src/app/ui/page.text.ts";
-import { eventsText } from "../../src/app/panels/events/events.text.ts";
-import { protocolText } from "../../src/app/panels/protocol/protocol.text.ts";
-import { headerText } from "../../src/app/header/header.text.ts";
+import { nodesText } from "../../src/workbench/app/panels/nodes/nodes.text.ts";
+import { inspectorText } from "../../src/workbench/app/panels/inspector/inspector.text.ts";
+import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
+import { protocolText } from "../../src/workbench/app/panels/protocol/protocol.text.ts";
+import { headerText } from "../../src/workbench/app/header/header.text.ts";
 import { pattern, winSource } from "../../tests/support/core/wins.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;

@@ -1,7 +1,7 @@
 /** A phone is a student's screen: most of it is the picture, and the panel opens over that. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
+import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
 import { anyWin } from "../../tests/support/core/wins.ts";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
@@ -14,7 +14,7 @@ import { later } from "../support/page-clock.ts";
 import type { Raftglass } from "../support/raftglass.ts";
 
 const PHONE = { width: 390, height: 664 };
-const PFSD = new URL("../../src/app/slow-motion/pfsd-partition.ndjson", import.meta.url);
+const PFSD = new URL("../../src/workbench/app/slow-motion/pfsd-partition.ndjson", import.meta.url);
 
 // The viewer has opened the panel on an earlier visit, which a phone must not repeat.
 test.use({ viewport: PHONE, hasTouch: true, hasPanel: true });

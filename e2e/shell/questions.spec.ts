@@ -8,7 +8,7 @@ import { later } from "../support/page-clock.ts";
 // The header and the strip of steps show only in a window that is this narrow.
 test.use({ viewport: { width: 860, height: 720 } });
 
-const RECORDING = pathToFileURL("src/app/slow-motion/pfsd-lecture.ndjson.gz");
+const RECORDING = pathToFileURL("src/workbench/app/slow-motion/pfsd-lecture.ndjson.gz");
 
 test("nothing gives a question's answer away, but an alarm shows", async ({
   page,

@@ -1,10 +1,10 @@
 /** Filters, searches and selections end with their source. */
 import { readFileSync, readdirSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { eventsText } from "../../src/app/panels/events/events.text.ts";
-import { sequenceText } from "../../src/app/sequence/sequence.text.ts";
-import { startText } from "../../src/app/start/start.text.ts";
-import { pageText } from "../../src/app/ui/page.text.ts";
+import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
+import { sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
+import { startText } from "../../src/workbench/app/start/start.text.ts";
+import { pageText } from "../../src/workbench/app/ui/page.text.ts";
 import { logsText } from "../../src/diagnosis/app/logs.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { cluster, state } from "../support/wire.ts";

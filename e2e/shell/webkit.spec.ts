@@ -4,10 +4,10 @@ import { expect, test as base } from "../support/fixtures.ts";
 import { KEEP_RESULTS } from "../support/saving.ts";
 import { PAGE } from "../support/servers.ts";
 import { HAS_WEBKIT, NO_WEBKIT, WebKit } from "../support/webkit.ts";
-import { headerText } from "../../src/app/header/header.text.ts";
-import { shareText } from "../../src/app/share/export.text.ts";
-import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
-import { timeText } from "../../src/app/timeline/time.text.ts";
+import { headerText } from "../../src/workbench/app/header/header.text.ts";
+import { shareText } from "../../src/workbench/app/share/export.text.ts";
+import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
+import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
 
 const test = base.extend<{ webkit: WebKit }>({
   // oxlint-disable-next-line eslint/no-empty-pattern -- where Playwright reads what a fixture needs

@@ -5,7 +5,7 @@ import {
   hasOwnOrigin,
   startStrictExporter,
 } from "../../tests/support/server/strict-exporter.ts";
-import { headerText } from "../../src/app/header/header.text.ts";
+import { headerText } from "../../src/workbench/app/header/header.text.ts";
 import { Command } from "../support/command.ts";
 import { source } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";

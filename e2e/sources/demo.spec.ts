@@ -7,10 +7,10 @@ import { expect, test } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { sourceMenu } from "../support/find.ts";
 import { FIVE } from "../support/wire.ts";
-import { demoText } from "../../src/app/demo/demo.text.ts";
-import { headerText } from "../../src/app/header/header.text.ts";
-import { pageText } from "../../src/app/ui/page.text.ts";
-import { eventsText } from "../../src/app/panels/events/events.text.ts";
+import { demoText } from "../../src/workbench/app/demo/demo.text.ts";
+import { headerText } from "../../src/workbench/app/header/header.text.ts";
+import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
 import { lessonListText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { pattern, winSource } from "../../tests/support/core/wins.ts";
 

@@ -4,9 +4,9 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "@playwright/test";
-import { instant } from "../../src/core/base/index.ts";
-import { ExporterStream } from "../../src/core/stream/merge/exporter-stream.ts";
-import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
+import { ExporterStream } from "../../src/workbench/core/stream/merge/exporter-stream.ts";
+import { type Message, encode } from "../../src/viewer/core/protocol/index.ts";
 import { readHost } from "../../tests/support/pfsd-runs.ts";
 import { toldOthersElected } from "../../tests/support/core/wins.ts";
 import { Command } from "../support/command.ts";

@@ -4,7 +4,7 @@ import { axeFinds } from "../support/axe.ts";
 import { toOperatorView } from "../support/classroom.ts";
 import { playhead } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { pageText } from "../../src/app/ui/page.text.ts";
+import { pageText } from "../../src/workbench/app/ui/page.text.ts";
 import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { captionText } from "../../src/classroom/app/captions.text.ts";
 import { moreText } from "../../src/classroom/app/simulation.text.ts";

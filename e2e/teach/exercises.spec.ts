@@ -2,7 +2,7 @@
 import { clusterText, networkText, serverText } from "../../src/classroom/app/simulation.text.ts";
 import type { Page } from "@playwright/test";
 import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
-import { actionText } from "../../src/app/ui/actions/actions.text.ts";
+import { actionText } from "../../src/workbench/app/ui/actions/actions.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { more, moreButton, openGroup, press } from "../support/classroom.ts";
 import { playButton } from "../support/find.ts";

@@ -6,7 +6,7 @@ import type { Raftglass } from "../support/raftglass.ts";
 import { lessonButton } from "../support/find.ts";
 import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
 import { lessonListText, lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { startText } from "../../src/app/start/start.text.ts";
+import { startText } from "../../src/workbench/app/start/start.text.ts";
 import { brokenRulesText } from "../../src/classroom/app/broken-rules.text.ts";
 import { pictureText } from "../../src/classroom/app/picture/picture.text.ts";
 

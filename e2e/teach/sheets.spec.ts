@@ -5,7 +5,7 @@ import {
   lessonSheetText,
   lessonText,
 } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { startText } from "../../src/app/start/start.text.ts";
+import { startText } from "../../src/workbench/app/start/start.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 
 /** In pixels, without the margins of sheet.css. */

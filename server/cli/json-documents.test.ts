@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
 import { WebSocketServer } from "ws";
-import { requireValue } from "../../src/core/base/index.ts";
+import { requireValue } from "../../src/viewer/core/base/index.ts";
 import type { EnvironmentCommand } from "./environment-command.ts";
 import { createProgram } from "./program.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";

@@ -7,7 +7,7 @@ import {
   instant,
   listOf,
   ok,
-} from "../../src/core/base/index.ts";
+} from "../../src/viewer/core/base/index.ts";
 import {
   type CheckReport,
   type CheckedTest,
@@ -15,9 +15,9 @@ import {
   findingLines,
   proofLines,
 } from "../../src/classroom/core/check/index.ts";
-import { RAFT_PAPER } from "../../src/core/history/detect/violation.ts";
-import type { Frame } from "../../src/core/stream/protocol/index.ts";
-import type { RecordingEntry } from "../../src/core/stream/recording/index.ts";
+import { RAFT_PAPER } from "../../src/workbench/core/history/detect/violation.ts";
+import type { Frame } from "../../src/viewer/core/protocol/index.ts";
+import type { RecordingEntry } from "../../src/workbench/core/stream/recording/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { baseUrlOf } from "../exporter/connection-problem.ts";
 import { connectToExporter } from "../exporter/exporter-client.ts";

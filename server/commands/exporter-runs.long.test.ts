@@ -46,7 +46,10 @@ it.each([
 });
 
 it("says until when a leader without a majority kept its role", async () => {
-  const lecture = new URL("../../src/app/slow-motion/pfsd-lecture.ndjson.gz", import.meta.url);
+  const lecture = new URL(
+    "../../src/workbench/app/slow-motion/pfsd-lecture.ndjson.gz",
+    import.meta.url,
+  );
   const { out } = await runCommand(["history", fileURLToPath(lecture)]);
   expect(
     out.replaceAll(/\s+/g, " ").match(/\S+ term \d+: \S+ to \S+ kept its role until \S+/g),

@@ -11,7 +11,7 @@ import { startRefusingServer } from "../../tests/support/server/refusing-server.
 import { runCommand, startCommand, unwrapped } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { keepAlive } from "../../tests/support/core/messages.ts";
-import { encode } from "../../src/core/stream/protocol/index.ts";
+import { encode } from "../../src/viewer/core/protocol/index.ts";
 import { toldHandover, toldWin } from "../../tests/support/core/wins.ts";
 
 const ETCD = fileURLToPath(new URL("../../tests/fixtures/logs/etcd-3.5-json", import.meta.url));

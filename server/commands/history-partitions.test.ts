@@ -1,7 +1,7 @@
 /** The partitions in the history of recordings. */
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { encode } from "../../src/core/stream/protocol/index.ts";
+import { encode } from "../../src/viewer/core/protocol/index.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { runCommand } from "../../tests/support/server/run-command.ts";
 

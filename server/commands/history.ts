@@ -21,7 +21,7 @@ import {
   warningsMarkdown,
   warningsOf,
 } from "../../src/diagnosis/core/answer/index.ts";
-import { type Result, displayText, duration, fail, ok } from "../../src/core/base/index.ts";
+import { type Result, displayText, duration, fail, ok } from "../../src/viewer/core/base/index.ts";
 import {
   type LogHistory,
   type ReadLogs,
@@ -30,8 +30,8 @@ import {
   recordingParts,
   wholeHistoryOf,
 } from "../../src/diagnosis/core/logs/index.ts";
-import { sourceFreshness } from "../../src/core/stream/failure-detector/index.ts";
-import { CutNames, shareRecording } from "../../src/core/stream/sharing/index.ts";
+import { sourceFreshness } from "../../src/workbench/core/stream/failure-detector/index.ts";
+import { CutNames, shareRecording } from "../../src/workbench/core/stream/sharing/index.ts";
 import type { HistoryForms } from "../diagnosis/answer/history-forms.ts";
 import { jsonParts, logsJson, recordingJson } from "../diagnosis/answer/history-json.ts";
 import { type ListenFailure, listenToExporters } from "../diagnosis/sources/listen.ts";

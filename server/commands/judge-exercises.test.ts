@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { requireValue } from "../../src/core/base/index.ts";
+import { requireValue } from "../../src/viewer/core/base/index.ts";
 import { EXERCISES, Judge, startOf } from "../../src/classroom/core/exercises/index.ts";
 import { solve } from "../../tests/support/core/exercise-solutions.ts";
 import { type Action, type Run, encodeRun } from "../../src/classroom/core/simulation/index.ts";

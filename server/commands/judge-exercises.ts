@@ -2,8 +2,8 @@
 import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
-import { type Result, fail, groupBy, listOf } from "../../src/core/base/index.ts";
-import { decodeText } from "../../src/core/inputs/index.ts";
+import { type Result, fail, groupBy, listOf } from "../../src/viewer/core/base/index.ts";
+import { decodeText } from "../../src/workbench/core/inputs/index.ts";
 import {
   EXERCISES,
   Judge,

@@ -1,8 +1,8 @@
 /** Opens files, folders and stdin as the page does: as logs, or as one recording of any size. */
 import { relative } from "node:path";
 import { reportOfLogs, statusToKeep } from "../../src/diagnosis/core/answer/index.ts";
-import { type Result, fail, ok } from "../../src/core/base/index.ts";
-import { InputError, openInputs } from "../../src/core/inputs/index.ts";
+import { type Result, fail, ok } from "../../src/viewer/core/base/index.ts";
+import { InputError, openInputs } from "../../src/workbench/core/inputs/index.ts";
 import {
   ReadAhead,
   historyOf,

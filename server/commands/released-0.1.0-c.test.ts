@@ -5,7 +5,7 @@ import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { inflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { KINDS } from "../../src/core/problems/index.ts";
+import { KINDS } from "../../src/workbench/core/problems/index.ts";
 import { runCommand } from "../../tests/support/server/run-command.ts";
 import { visibleNamesIn } from "../../tests/support/server/visible-names.ts";
 

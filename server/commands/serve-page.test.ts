@@ -1,6 +1,6 @@
 import { createServer } from "node:net";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { fail, ok } from "../../src/core/base/index.ts";
+import { fail, ok } from "../../src/viewer/core/base/index.ts";
 import { addressIn } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import type { LocalExporter } from "../exporter/local-exporter.ts";

@@ -2,7 +2,7 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { readPast } from "../../src/core/stream/relay/index.ts";
+import { readPast } from "../../src/viewer/core/relay/index.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { watch } from "../../tests/support/server/test-viewer.ts";

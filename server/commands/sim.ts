@@ -1,6 +1,6 @@
 /** `raftglass sim`: simulates a cluster without a page, and checks Raft's properties. */
 import { setImmediate } from "node:timers/promises";
-import { countOf } from "../../src/core/base/index.ts";
+import { countOf } from "../../src/viewer/core/base/index.ts";
 import type { SimulatedViolation } from "../../src/classroom/core/invariants/index.ts";
 import { FAULTS } from "../../src/classroom/core/raft/index.ts";
 import {

@@ -1,7 +1,7 @@
 /** What `status --json` says of an exporter that reports only roles, calls and replies. */
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { headerLine } from "../../src/core/stream/recording/index.ts";
+import { headerLine } from "../../src/workbench/core/stream/recording/index.ts";
 import { runCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 

@@ -7,10 +7,10 @@ import {
   withoutFolders,
   withoutFoldersOf,
 } from "../../src/diagnosis/core/answer/index.ts";
-import { capital, countOf, displayText, listOf } from "../../src/core/base/index.ts";
-import { addLogText } from "../../src/core/problems/index.ts";
-import type { Evidence, NextStep, Problem } from "../../src/core/stream/protocol/index.ts";
-import { withoutQuotes } from "../../src/core/stream/sharing/index.ts";
+import { capital, countOf, displayText, listOf } from "../../src/viewer/core/base/index.ts";
+import { addLogText } from "../../src/workbench/core/problems/index.ts";
+import type { Evidence, NextStep, Problem } from "../../src/viewer/core/protocol/index.ts";
+import { withoutQuotes } from "../../src/workbench/core/stream/sharing/index.ts";
 import {
   type HistoryFlags,
   type HistoryUse,

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../src/core/base/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
-} from "../../src/core/stream/cluster/index.ts";
-import { type Message, decode, encode } from "../../src/core/stream/protocol/index.ts";
+} from "../../src/viewer/core/cluster/index.ts";
+import { type Message, decode, encode } from "../../src/viewer/core/protocol/index.ts";
 import { NOON, carriedBy, problem, stateWith } from "../../tests/support/core/problem-fixture.ts";
 import { TRY_AGAIN_LATER } from "./close-codes.ts";
 import { BUFFER_LIMIT, type HubViewer, createHub } from "./broadcast.ts";

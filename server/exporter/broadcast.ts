@@ -1,18 +1,18 @@
 /** Sends one stream to many viewers. A late viewer first gets the current state. */
-import type { Instant } from "../../src/core/base/index.ts";
+import type { Instant } from "../../src/viewer/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
   apply,
   openDraft,
   snapshotFrame,
-} from "../../src/core/stream/cluster/index.ts";
-import { Problems, carriedProblems } from "../../src/core/stream/observer/index.ts";
+} from "../../src/viewer/core/cluster/index.ts";
+import { Problems, carriedProblems } from "../../src/workbench/core/stream/observer/index.ts";
 import {
   type Frame,
   type Origin,
   decode,
   redactFrame,
-} from "../../src/core/stream/protocol/index.ts";
+} from "../../src/viewer/core/protocol/index.ts";
 import { TRY_AGAIN_LATER } from "./close-codes.ts";
 
 /** The part of a socket that is used here. */

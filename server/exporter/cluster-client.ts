@@ -1,7 +1,11 @@
 /** Connects to the exporters of one cluster, and hands their merged stream to a recorder. */
-import { type Instant, instant, listOf } from "../../src/core/base/index.ts";
-import { type LinkHandlers, Merger, outsidersAmong } from "../../src/core/stream/merge/index.ts";
-import { type Past, readPast } from "../../src/core/stream/relay/index.ts";
+import { type Instant, instant, listOf } from "../../src/viewer/core/base/index.ts";
+import {
+  type LinkHandlers,
+  Merger,
+  outsidersAmong,
+} from "../../src/workbench/core/stream/merge/index.ts";
+import { type Past, readPast } from "../../src/viewer/core/relay/index.ts";
 import { systemClock as clock } from "../shared/clock.ts";
 import { type ConnectionProblem, baseUrlOf } from "./connection-problem.ts";
 import {

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { instant } from "../../src/core/base/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
 import { type RunningExporter, openExporter } from "./exporter-server.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { createHub } from "./broadcast.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { withPast } from "../../src/core/stream/relay/index.ts";
+import { withPast } from "../../src/viewer/core/relay/index.ts";
 import { brokenEnd } from "../../tests/support/relay/simulated-exporter.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import type { ExporterHandlers } from "./exporter-client.ts";

@@ -2,8 +2,8 @@
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { CheckReport } from "../../src/classroom/core/check/index.ts";
-import { START } from "../../src/core/base/index.ts";
-import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
+import { START } from "../../src/viewer/core/base/index.ts";
+import { type Message, encode } from "../../src/viewer/core/protocol/index.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { FieldFindings } from "../commands/check-fields.ts";
 import { checkFields } from "../commands/doctor-fields.ts";

@@ -10,8 +10,8 @@ import {
   type BlankHabit,
   lacksOnlyState,
   withBlanks,
-} from "../../src/core/stream/cluster/index.ts";
-import { decode } from "../../src/core/stream/protocol/index.ts";
+} from "../../src/viewer/core/cluster/index.ts";
+import { decode } from "../../src/viewer/core/protocol/index.ts";
 import type { FieldRemark } from "./field-check.ts";
 
 const REMARK: FieldRemark = {

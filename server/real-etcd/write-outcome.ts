@@ -13,7 +13,7 @@ import type {
   ClientRequest,
   LogPosition,
   RequestOutcome,
-} from "../../src/core/stream/protocol/index.ts";
+} from "../../src/viewer/core/protocol/index.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { StoredPair } from "./member-client.ts";
 import { SeenReceipts, type Verdict, type WriteAttempt, receiptsPrefix } from "./serial-numbers.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { duration, instant } from "../../src/core/base/index.ts";
-import type { Frame } from "../../src/core/stream/protocol/index.ts";
+import { duration, instant } from "../../src/viewer/core/base/index.ts";
+import type { Frame } from "../../src/viewer/core/protocol/index.ts";
 import { type ManualClock, createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { type FrameSchedule, createFrameSchedule, startPlayback } from "./playback.ts";
 

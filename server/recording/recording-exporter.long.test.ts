@@ -3,15 +3,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../src/core/base/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
-} from "../../src/core/stream/cluster/index.ts";
-import { decode } from "../../src/core/stream/protocol/index.ts";
+} from "../../src/viewer/core/cluster/index.ts";
+import { decode } from "../../src/viewer/core/protocol/index.ts";
 import { openBytes } from "../commands/open-files.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import {

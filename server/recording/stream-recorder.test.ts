@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../src/core/base/index.ts";
-import { LINE, RECORDING_LIMITS } from "../../src/core/stream/recording/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
+import { LINE, RECORDING_LIMITS } from "../../src/workbench/core/stream/recording/index.ts";
 import { type Recording, parseRecording } from "../../tests/support/core/parse-recording.ts";
 import { NOON, carriedBy, problem, stateWith } from "../../tests/support/core/problem-fixture.ts";
 import { brokenEnd } from "../../tests/support/relay/simulated-exporter.ts";

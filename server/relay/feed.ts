@@ -1,5 +1,5 @@
 /** The stream as the relay stores it: the newest frames by number, and the current state. */
-import { START, instant, requireValue } from "../../src/core/base/index.ts";
+import { START, instant, requireValue } from "../../src/viewer/core/base/index.ts";
 import {
   type KnownNodes,
   type ClusterDraft,
@@ -9,11 +9,11 @@ import {
   markStale,
   openDraft,
   snapshotFrame,
-} from "../../src/core/stream/cluster/index.ts";
-import { Problems, carriedProblems } from "../../src/core/stream/observer/index.ts";
-import { type Message, decode, redactFrame } from "../../src/core/stream/protocol/index.ts";
-import type { ExporterLink, StreamPosition } from "../../src/core/stream/relay/index.ts";
-import { KeptPast } from "../../src/core/stream/merge/index.ts";
+} from "../../src/viewer/core/cluster/index.ts";
+import { Problems, carriedProblems } from "../../src/workbench/core/stream/observer/index.ts";
+import { type Message, decode, redactFrame } from "../../src/viewer/core/protocol/index.ts";
+import type { ExporterLink, StreamPosition } from "../../src/viewer/core/relay/index.ts";
+import { KeptPast } from "../../src/workbench/core/stream/merge/index.ts";
 import type { DecodedFrame } from "./upstream.ts";
 
 interface RelayFeedOptions {

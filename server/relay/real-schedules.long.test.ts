@@ -1,8 +1,8 @@
 /** The same promises over real sockets, with real kills: fewer schedules, as each takes seconds. */
 import { expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
-import { nextRandom } from "../../src/core/base/index.ts";
-import { positionText } from "../../src/core/stream/relay/index.ts";
+import { nextRandom } from "../../src/viewer/core/base/index.ts";
+import { positionText } from "../../src/viewer/core/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { type FakeExporter, fakeExporter } from "../../tests/support/server/fake-exporter.ts";
 import { opened } from "../../tests/support/server/temporary.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { createPacketReader } from "../../src/core/stream/relay/index.ts";
+import { createPacketReader } from "../../src/viewer/core/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import {
   type FakeExporter,

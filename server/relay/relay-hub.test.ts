@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readPacket } from "../../src/core/stream/relay/packet.ts";
+import { readPacket } from "../../src/viewer/core/relay/packet.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
 import { RelayFeed } from "./feed.ts";

@@ -3,7 +3,7 @@ import {
   type StateReason,
   type StreamPosition,
   positionText,
-} from "../../src/core/stream/relay/index.ts";
+} from "../../src/viewer/core/relay/index.ts";
 import { TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import type { RelayFeed, RingTotals } from "./feed.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { backoffDelay } from "../../src/core/base/index.ts";
+import { backoffDelay } from "../../src/viewer/core/base/index.ts";
 import { brokenEnd } from "../../tests/support/relay/simulated-exporter.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import type { ExporterHandlers } from "../exporter/exporter-client.ts";

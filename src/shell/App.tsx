@@ -1,24 +1,29 @@
 /** The whole page: the start page, a lesson, the playground, or the workbench with a source. */
 import { useEffect, useMemo, useState } from "react";
-import type { GraphModel } from "../app/graph/stage/index.ts";
-import { useStartButton } from "../app/clicker/index.ts";
-import { readAddress } from "../app/browser/index.ts";
-import type { Actions, AppStore } from "../app/store/index.ts";
-import { pageText } from "../app/ui/page.text.ts";
-import { ErrorMessage } from "../app/ui/ErrorMessage.tsx";
-import { passFocusOn } from "../app/ui/pass-focus-on.ts";
-import { PageProvider, useActions, usePageKey, useAppStore } from "../app/ui/page/index.ts";
-import { useIsProjected } from "../app/ui/projector.ts";
+import type { GraphModel } from "../viewer/app/graph/index.ts";
+import { useStartButton } from "../workbench/app/clicker/index.ts";
+import { readAddress } from "../workbench/app/browser/index.ts";
+import type { Actions, AppStore } from "../workbench/app/store/index.ts";
+import { pageText } from "../workbench/app/ui/page.text.ts";
+import { ErrorMessage } from "../workbench/app/ui/ErrorMessage.tsx";
+import { passFocusOn } from "../workbench/app/ui/pass-focus-on.ts";
+import {
+  PageProvider,
+  useActions,
+  usePageKey,
+  useAppStore,
+} from "../workbench/app/ui/page/index.ts";
+import { useIsProjected } from "../workbench/app/ui/projector.ts";
 import { type ScreenName, selectScreen } from "./select-screen.ts";
 import { Workbench } from "./Workbench.tsx";
-import { HelpDialog, type HelpScreen } from "../app/help/HelpDialog.tsx";
-import { useSequenceSettings } from "../app/sequence/index.ts";
-import { ClosedFiles, StartPage } from "../app/start/index.ts";
-import { lazyPart } from "../app/ui/lazy-part.tsx";
-import { LinkRequest } from "../app/access/LinkRequest.tsx";
-import { RecordingEndDialog } from "../app/capture/RecordingEndDialog.tsx";
-import { DropTarget } from "../app/files/DropTarget.tsx";
-import { OpeningNotice } from "../app/files/LoadingBar.tsx";
+import { HelpDialog, type HelpScreen } from "../workbench/app/help/HelpDialog.tsx";
+import { useSequenceSettings } from "../workbench/app/sequence/index.ts";
+import { ClosedFiles, StartPage } from "../workbench/app/start/index.ts";
+import { lazyPart } from "../workbench/app/ui/lazy-part.tsx";
+import { LinkRequest } from "../workbench/app/access/LinkRequest.tsx";
+import { RecordingEndDialog } from "../workbench/app/capture/RecordingEndDialog.tsx";
+import { DropTarget } from "../workbench/app/files/DropTarget.tsx";
+import { OpeningNotice } from "../workbench/app/files/LoadingBar.tsx";
 
 // These parts are loaded only when they are first shown.
 const ClassroomShare = lazyPart(
@@ -40,7 +45,7 @@ const Playground = lazyPart(
   async () => (await import("../classroom/app/playground/Playground.tsx")).Playground,
 );
 const SideBySide = lazyPart(
-  async () => (await import("../app/compare/side-by-side/SideBySide.tsx")).SideBySide,
+  async () => (await import("../workbench/app/compare/side-by-side/SideBySide.tsx")).SideBySide,
 );
 
 interface AppProps {

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { createApp } from "./create-app.ts";
 import { FakeEnvironment } from "../../tests/support/app/fake-environment.ts";
-import { createPreferences } from "../app/browser/index.ts";
+import { createPreferences } from "../workbench/app/browser/index.ts";
 
 const FAR = "ws://raft.example:10100/";
 

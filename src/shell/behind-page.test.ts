@@ -8,23 +8,23 @@ import {
   createTap,
   liveKeyframe,
   openingLines,
-} from "../app/capture/recorded-line.ts";
+} from "../workbench/app/capture/recorded-line.ts";
 import {
   LINE,
   createLineWriter,
   headerLine,
   readDelay,
   readRecording,
-} from "../core/stream/recording/index.ts";
-import { shareRecording } from "../core/stream/sharing/index.ts";
+} from "../workbench/core/stream/recording/index.ts";
+import { shareRecording } from "../workbench/core/stream/sharing/index.ts";
 import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
 import { toldWin } from "../../tests/support/core/wins.ts";
-import { cardSentence } from "../app/incidents/cards/incident-cards.ts";
-import { incidentExportOf } from "../app/share/session-report.ts";
-import { sessionHistory } from "../app/store/index.ts";
-import { START } from "../core/base/index.ts";
-import { summaryOf } from "../core/history/tell/figures/index.ts";
-import { reportCsv, reportJson } from "../core/history/tell/report/report.ts";
+import { cardSentence } from "../workbench/app/incidents/cards/incident-cards.ts";
+import { incidentExportOf } from "../workbench/app/share/session-report.ts";
+import { sessionHistory } from "../workbench/app/store/index.ts";
+import { START } from "../viewer/core/base/index.ts";
+import { summaryOf } from "../workbench/core/history/tell/figures/index.ts";
+import { reportCsv, reportJson } from "../workbench/core/history/tell/report/report.ts";
 
 const READ_BEHIND = "This was read while the page was behind, so its times are uncertain.";
 

@@ -2,11 +2,11 @@
 import { expect, it } from "vitest";
 import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
 import { anyWin } from "../../tests/support/core/wins.ts";
-import { requireValue } from "../core/base/index.ts";
+import { requireValue } from "../viewer/core/base/index.ts";
 import { isCut, leaderOf } from "../classroom/core/simulation/index.ts";
-import { summarize } from "../app/summary/summarize.ts";
-import { splitInView } from "../app/store/index.ts";
-import { connectionOf, buildStatusLine } from "../app/ui/status/index.ts";
+import { summarize } from "../workbench/app/summary/summarize.ts";
+import { splitInView } from "../workbench/app/store/index.ts";
+import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
 
 const numbersIn = (text = "") => [...text.matchAll(/node-(\d+)/g)].map(([, id]) => Number(id));
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { PROBLEM_COLORS } from "../core/picture/problems/problem-look.ts";
+import { PROBLEM_COLORS } from "../workbench/core/picture/problems/problem-look.ts";
 import {
   ENTRY_FILL,
   GOLD,
@@ -8,10 +8,10 @@ import {
   TERM_TINT,
   inkOn,
   termColor,
-} from "../core/picture/theme/index.ts";
-import { TIMELINE_COLORS } from "../app/timeline/canvas/text-painter.ts";
+} from "../viewer/core/picture/theme/index.ts";
+import { TIMELINE_COLORS } from "../workbench/app/timeline/canvas/text-painter.ts";
 
-const css = readFileSync(new URL("../app/ui/styles/tokens.css", import.meta.url), "utf8");
+const css = readFileSync(new URL("../workbench/app/ui/styles/tokens.css", import.meta.url), "utf8");
 
 /** The colours of a token in the light and in the dark theme. */
 function token(name: string): readonly (string | undefined)[] {
@@ -50,7 +50,10 @@ test("the style sheet and the timeline have the same colours, in both themes", (
 });
 
 test("a term has the same colour in the graph and in the playground", () => {
-  const parts = readFileSync(new URL("../app/ui/log-grid/log-grid.css", import.meta.url), "utf8");
+  const parts = readFileSync(
+    new URL("../workbench/app/ui/log-grid/log-grid.css", import.meta.url),
+    "utf8",
+  );
   expect(parts).toContain(`--term-tint: ${100 * TERM_TINT}%;`);
   for (const fill of Object.values(ENTRY_FILL)) {
     expect(parts).toContain(`var(--term) ${100 * fill}%, var(--background)`);

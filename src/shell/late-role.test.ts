@@ -4,7 +4,7 @@ import { shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { lateRun } from "../../tests/support/core/late-runs.ts";
 import { toldWin } from "../../tests/support/core/wins.ts";
-import { readRecording } from "../core/stream/recording/index.ts";
+import { readRecording } from "../workbench/core/stream/recording/index.ts";
 import { RecordingHistory, reportOfRecording } from "../diagnosis/core/answer/index.ts";
 
 const ENTRIES = [...readRecording(lateRun("role-after-messages"))];

@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import { drawnPage } from "../../tests/support/app/drawn-page.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { toldWin } from "../../tests/support/core/wins.ts";
-import { openPlayhead } from "../app/playback/past-playhead.ts";
-import { Drawing } from "../app/store/drawing.ts";
-import { instant } from "../core/base/index.ts";
-import { leadersOf, statusOf } from "../core/stream/cluster/index.ts";
+import { openPlayhead } from "../workbench/app/playback/past-playhead.ts";
+import { Drawing } from "../workbench/app/store/drawing.ts";
+import { instant } from "../viewer/core/base/index.ts";
+import { leadersOf, statusOf } from "../viewer/core/cluster/index.ts";
 
 type Surroundings = Parameters<ReturnType<typeof drawnPage>["frame"]>[0];
 

@@ -2,13 +2,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { fakeStorage, startApp } from "../../tests/support/app/app-fixture.ts";
 import { FakeEnvironment } from "../../tests/support/app/fake-environment.ts";
-import { instant, requireValue } from "../core/base/index.ts";
-import { detailOf } from "../core/picture/labels/label-text.ts";
-import { type Message, encode } from "../core/stream/protocol/index.ts";
-import { type ExporterLink, writePast } from "../core/stream/relay/index.ts";
-import { startAfresh } from "../app/afresh/start-afresh.ts";
-import { sessionHistory } from "../app/store/index.ts";
-import { connectionOf, buildStatusLine } from "../app/ui/status/index.ts";
+import { instant, requireValue } from "../viewer/core/base/index.ts";
+import { detailOf } from "../viewer/core/picture/labels/label-text.ts";
+import { type Message, encode } from "../viewer/core/protocol/index.ts";
+import { type ExporterLink, writePast } from "../viewer/core/relay/index.ts";
+import { startAfresh } from "../workbench/app/afresh/start-afresh.ts";
+import { sessionHistory } from "../workbench/app/store/index.ts";
+import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
 
 const HOSTS = ["a", "b", "c"];
 const urlOf = (host: string): string => `ws://${host}:10100/`;

@@ -9,8 +9,8 @@ import {
   plainStream,
 } from "../../tests/support/plain-stream.ts";
 import { toldWin } from "../../tests/support/core/wins.ts";
-import { sessionHistory } from "../app/store/index.ts";
-import { summaryOf } from "../core/history/tell/figures/index.ts";
+import { sessionHistory } from "../workbench/app/store/index.ts";
+import { summaryOf } from "../workbench/core/history/tell/figures/index.ts";
 
 type Script = ReturnType<typeof plainStream>;
 

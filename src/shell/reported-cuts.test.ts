@@ -5,17 +5,17 @@ import { shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { verdictAt } from "../../tests/support/verdicts.ts";
-import { drawnCutLinks, splitInView } from "../app/store/split-in-view.ts";
-import { sessionHistory } from "../app/store/index.ts";
-import { assess } from "../core/stream/cluster/index.ts";
-import { instant } from "../core/base/index.ts";
+import { drawnCutLinks, splitInView } from "../workbench/app/store/split-in-view.ts";
+import { sessionHistory } from "../workbench/app/store/index.ts";
+import { assess } from "../viewer/core/cluster/index.ts";
+import { instant } from "../viewer/core/base/index.ts";
 import {
   type Message,
   type ReportedCut,
   encode,
   readOrigin,
-} from "../core/stream/protocol/index.ts";
-import { commitText } from "../core/stream/splits/index.ts";
+} from "../viewer/core/protocol/index.ts";
+import { commitText } from "../workbench/core/stream/splits/index.ts";
 import { originOf } from "../../tests/support/core/origins.ts";
 
 const EPOCH = 1_800_000_000_000;

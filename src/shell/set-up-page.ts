@@ -5,14 +5,14 @@ import {
   asksForOperatorView,
   readAddress,
   readMetaTag,
-} from "../app/browser/index.ts";
+} from "../workbench/app/browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
-import { followReplayLinks } from "../app/slow-motion/index.ts";
-import { hostAndPort } from "../app/sources/socket.ts";
-import { type AppState, watchedUrl } from "../app/store/index.ts";
-import { openSharedAtIncident } from "../app/share/open-at-incident.ts";
-import { embed } from "../app/embed/embed.ts";
-import { cacheForOffline, openLaunchedFiles } from "../app/offline/offline.ts";
+import { followReplayLinks } from "../workbench/app/slow-motion/index.ts";
+import { hostAndPort } from "../viewer/app/socket/index.ts";
+import { type AppState, watchedUrl } from "../workbench/app/store/index.ts";
+import { openSharedAtIncident } from "../workbench/app/share/open-at-incident.ts";
+import { embed } from "../workbench/app/embed/embed.ts";
+import { cacheForOffline, openLaunchedFiles } from "../workbench/app/offline/offline.ts";
 
 export function setUpPage(app: RunningApp): void {
   const { store, actions } = app;

@@ -2,10 +2,10 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { startLiveApp } from "../../tests/support/app/app-fixture.ts";
 import { PrintedLineReader } from "../classroom/core/printed/index.ts";
-import { ORIGIN_FRAME } from "../core/stream/protocol/index.ts";
-import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
-import { AlarmMonitor } from "../app/incidents/alarms/alarm-monitor.ts";
-import { connectionOf, buildStatusLine } from "../app/ui/status/index.ts";
+import { ORIGIN_FRAME } from "../viewer/core/protocol/index.ts";
+import { cardSentence, incidentCards } from "../workbench/app/incidents/cards/incident-cards.ts";
+import { AlarmMonitor } from "../workbench/app/incidents/alarms/alarm-monitor.ts";
+import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -7,8 +7,8 @@ import { startApp } from "../../tests/support/app/app-fixture.ts";
 import { zipOf } from "../../tests/support/core/index.ts";
 import { playedLines } from "../../tests/support/server/played-lines.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
-import { headerLine } from "../core/stream/recording/index.ts";
-import type { Actions } from "../app/store/index.ts";
+import { headerLine } from "../workbench/core/stream/recording/index.ts";
+import type { Actions } from "../workbench/app/store/index.ts";
 
 /** The history of a log names its file, so every way uses the name that stdin has. */
 const NAME = "stdin";

@@ -9,7 +9,7 @@ import type {
   ClientRequest,
   DemoCommand,
   NodeReport,
-} from "../../src/core/stream/protocol/index.ts";
+} from "../../src/viewer/core/protocol/index.ts";
 import { DiskFollower } from "../verification/faults/etcd-disk-follower.ts";
 import { etcdctl } from "./support/demo-cluster.ts";
 

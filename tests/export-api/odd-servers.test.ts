@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import type { ConnectExporter } from "../../server/exporter/exporter-client.ts";
 import { ReconnectingClient } from "../../server/exporter/reconnecting-client.ts";
-import type { RelayMemory, SocketHandlers } from "../../src/app/sources/environment.ts";
-import { liveSource } from "../../src/app/sources/live.ts";
-import { withPast } from "../../src/core/stream/relay/index.ts";
+import type { RelayMemory, SocketHandlers } from "../../src/viewer/app/socket/environment.ts";
+import { liveSource } from "../../src/viewer/app/socket/live.ts";
+import { withPast } from "../../src/viewer/core/relay/index.ts";
 import { FakeEnvironment } from "../support/app/fake-environment.ts";
 import { createFakeSink } from "../support/app/fake-sink.ts";
 import { LOOPBACK } from "../support/app/live-fixture.ts";

@@ -5,8 +5,8 @@ import {
   answerOf,
   reportOfRecording,
 } from "../../src/diagnosis/core/answer/index.ts";
-import { instant } from "../../src/core/base/index.ts";
-import { type Message, type Reach, encode } from "../../src/core/stream/protocol/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
+import { type Message, type Reach, encode } from "../../src/viewer/core/protocol/index.ts";
 
 /** Three members, of which the first leads. The first two take turns, and the third looks on. */
 function watch() {

@@ -5,8 +5,8 @@ import {
   answerOf,
   reportOfRecording,
 } from "../../src/diagnosis/core/answer/index.ts";
-import { instant } from "../../src/core/base/index.ts";
-import { type Message, type Origin, encode } from "../../src/core/stream/protocol/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
+import { type Message, type Origin, encode } from "../../src/viewer/core/protocol/index.ts";
 
 const HOUR = 3_600_000;
 

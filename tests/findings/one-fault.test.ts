@@ -10,11 +10,11 @@ import {
   answerOf,
   reportOfRecording,
 } from "../../src/diagnosis/core/answer/index.ts";
-import { instant } from "../../src/core/base/index.ts";
-import type { StreamFinding } from "../../src/core/problems/index.ts";
-import { type Reach, encode } from "../../src/core/stream/protocol/index.ts";
-import { FINDING_DEFAULTS } from "../../src/core/history/detect/findings/findings.ts";
-import { withoutDuplicateFindings } from "../../src/core/history/explain/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
+import type { StreamFinding } from "../../src/workbench/core/problems/index.ts";
+import { type Reach, encode } from "../../src/viewer/core/protocol/index.ts";
+import { FINDING_DEFAULTS } from "../../src/workbench/core/history/detect/findings/findings.ts";
+import { withoutDuplicateFindings } from "../../src/workbench/core/history/explain/index.ts";
 
 const answerTo = (name: string) =>
   verdictAt(gunzipSync(readFileSync(`tests/fixtures/exporter-runs/${name}.ndjson.gz`)).toString());

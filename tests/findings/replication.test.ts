@@ -5,13 +5,13 @@ import {
   answerOf,
   reportOfRecording,
 } from "../../src/diagnosis/core/answer/index.ts";
-import { type JsonObject, instant } from "../../src/core/base/index.ts";
+import { type JsonObject, instant } from "../../src/viewer/core/base/index.ts";
 import {
   type Message,
   type Origin,
   type RaftFacts,
   encode,
-} from "../../src/core/stream/protocol/index.ts";
+} from "../../src/viewer/core/protocol/index.ts";
 import { originOf } from "../support/core/origins.ts";
 
 const OURS = { kind: "hashicorp/raft", exporters: [] };

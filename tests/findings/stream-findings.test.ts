@@ -5,13 +5,13 @@ import {
   answerOf,
   reportOfRecording,
 } from "../../src/diagnosis/core/answer/index.ts";
-import { instant } from "../../src/core/base/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
 import {
   type Message,
   type Origin,
   type RaftFacts,
   encode,
-} from "../../src/core/stream/protocol/index.ts";
+} from "../../src/viewer/core/protocol/index.ts";
 
 const OURS = { kind: "pfsd", exporters: [] };
 const log = (index: number) => ({

@@ -6,10 +6,10 @@ import { describe, expect, it } from "vitest";
 import { fileOf, readInputs, sampleFile, zipOf } from "../support/core/index.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { TEXT_FORMATS } from "../../src/shell/text-formats.ts";
-import { randomFrom } from "../../src/core/base/index.ts";
+import { randomFrom } from "../../src/viewer/core/base/index.ts";
 import { readLogs } from "../../src/diagnosis/core/logs/files/read-logs.ts";
-import { openInputs } from "../../src/core/inputs/open-inputs.ts";
-import { UNPACK_LIMITS, isArchive, unpack } from "../../src/core/inputs/unpack/unpack.ts";
+import { openInputs } from "../../src/workbench/core/inputs/open-inputs.ts";
+import { UNPACK_LIMITS, isArchive, unpack } from "../../src/workbench/core/inputs/unpack/unpack.ts";
 
 /** What the sample files hold. They were written by xz, zstd, pzstd and GNU tar. */
 const TEXT = Array.from({ length: 400 }, (_, at) => `line ${at + 1} of a log\n`).join("");

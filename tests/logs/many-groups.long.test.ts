@@ -5,7 +5,7 @@ import {
   answerMarkdown,
   answerOf,
 } from "../../src/diagnosis/core/answer/index.ts";
-import { safeStep } from "../../src/core/problems/index.ts";
+import { safeStep } from "../../src/workbench/core/problems/index.ts";
 import { tallyAt, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
 import {
   type LogLines,

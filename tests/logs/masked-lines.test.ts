@@ -1,7 +1,7 @@
 /** Masking may cost a quoted word but never a fact, and no fact carries a secret. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { maskSecrets } from "../../src/core/base/index.ts";
+import { maskSecrets } from "../../src/viewer/core/base/index.ts";
 import { saidOf } from "../../src/diagnosis/core/logs/read/records/wording.ts";
 import { ANY_SYSTEM, SYSTEMS } from "../../src/diagnosis/core/logs/read/systems/index.ts";
 import { shortOrLong } from "../support/core/long.ts";

@@ -8,7 +8,7 @@ import {
   statusToKeep,
 } from "../../src/diagnosis/core/answer/index.ts";
 import { historyOf, readLogs, recordingText } from "../../src/diagnosis/core/logs/index.ts";
-import { readRecording } from "../../src/core/stream/recording/index.ts";
+import { readRecording } from "../../src/workbench/core/stream/recording/index.ts";
 import { pastesOf } from "../support/server/pastes.ts";
 
 const paste = pastesOf("pastes");

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { reportOfLogs, answerJson, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { openInputs } from "../../src/core/inputs/index.ts";
+import { openInputs } from "../../src/workbench/core/inputs/index.ts";
 import {
   ReadAhead,
   type ThreadEvent,

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type LogHistory, historyEnd } from "../../src/diagnosis/core/logs/index.ts";
-import { assess } from "../../src/core/stream/cluster/index.ts";
+import { assess } from "../../src/viewer/core/cluster/index.ts";
 import { historyOfLines } from "../support/server/log-samples.ts";
 import {
   byFile,

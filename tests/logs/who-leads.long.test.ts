@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { type LogHistory, historyEnd } from "../../src/diagnosis/core/logs/index.ts";
 import { changesWhere } from "../../src/diagnosis/core/logs/history/log-history.ts";
-import { assess } from "../../src/core/stream/cluster/index.ts";
+import { assess } from "../../src/viewer/core/cluster/index.ts";
 import {
   type LogLines,
   historyOfLines,

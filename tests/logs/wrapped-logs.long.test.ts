@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { reportOfLogs, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { randomFrom } from "../../src/core/base/index.ts";
+import { randomFrom } from "../../src/viewer/core/base/index.ts";
 import { readLogs, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { changeLines, sampleLogs } from "../support/server/log-samples.ts";

@@ -1,7 +1,7 @@
 /** A few lines give less to learn a form from than a whole log, and must be read alike. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { randomFrom } from "../../src/core/base/index.ts";
+import { randomFrom } from "../../src/viewer/core/base/index.ts";
 import { LogReader, type ReadLogs } from "../../src/diagnosis/core/logs/index.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { excerptsOf } from "../support/server/log-excerpts.ts";

@@ -1,6 +1,6 @@
 /** No word of a log line is shared, wherever it stands, unless the line names a member or a place with it. */
 import { expect, it } from "vitest";
-import { shareRecording } from "../../src/core/stream/sharing/index.ts";
+import { shareRecording } from "../../src/workbench/core/stream/sharing/index.ts";
 import {
   answerMarkdown,
   answerWithoutQuotes,

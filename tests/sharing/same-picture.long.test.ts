@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { headerLine } from "../../src/core/stream/recording/index.ts";
+import { headerLine } from "../../src/workbench/core/stream/recording/index.ts";
 import { watchDemo } from "../support/app/demo-fixture.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { runCommand } from "../support/server/run-command.ts";
@@ -16,8 +16,8 @@ const SAMPLES = [
     (name) => `samples/${name}`,
   ),
   "public/recordings/five-nodes-three-crashes.ndjson",
-  "src/app/slow-motion/pfsd-election.ndjson",
-  "src/app/slow-motion/pfsd-partition.ndjson",
+  "src/workbench/app/slow-motion/pfsd-election.ndjson",
+  "src/workbench/app/slow-motion/pfsd-partition.ndjson",
 ];
 const isChosen = ({ name }: { name: string }): boolean =>
   shortOrLong(isInShare(name), true) || name.includes("/released/");

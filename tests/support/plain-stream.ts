@@ -1,7 +1,7 @@
 /** For tests: scripts what an exporter sends that uses nothing beyond the specification. */
-import { instant } from "../../src/core/base/index.ts";
-import { type Message, type Origin, encode } from "../../src/core/stream/protocol/index.ts";
-import type { RecordingEntry } from "../../src/core/stream/recording/index.ts";
+import { instant } from "../../src/viewer/core/base/index.ts";
+import { type Message, type Origin, encode } from "../../src/viewer/core/protocol/index.ts";
+import type { RecordingEntry } from "../../src/workbench/core/stream/recording/index.ts";
 import { shownIn } from "./app/exporter-runs.ts";
 import { fakePage } from "./app/fake-session.ts";
 import { verdictAt } from "./verdicts.ts";

@@ -1,10 +1,13 @@
 /** For tests: what `raftglass status` would say of a recording that is cut off at each second. */
 import { CODES, shortAnswerOf } from "../../server/commands/status.ts";
 import { doubtOf, unconfirmed } from "../../server/diagnosis/answer/doubts.ts";
-import type { Remarks } from "../../src/core/history/detect/findings/index.ts";
-import type { ClusterState } from "../../src/core/stream/analysis/index.ts";
-import type { Problem } from "../../src/core/stream/protocol/index.ts";
-import { type RecordingEntry, readRecording } from "../../src/core/stream/recording/index.ts";
+import type { Remarks } from "../../src/workbench/core/history/detect/findings/index.ts";
+import type { ClusterState } from "../../src/workbench/core/stream/analysis/index.ts";
+import type { Problem } from "../../src/viewer/core/protocol/index.ts";
+import {
+  type RecordingEntry,
+  readRecording,
+} from "../../src/workbench/core/stream/recording/index.ts";
 import {
   type Answer,
   RecordingHistory,

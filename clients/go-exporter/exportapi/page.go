@@ -85,7 +85,7 @@ func asksForFacts(r *http.Request) bool {
 	return strings.TrimSuffix(r.URL.Path, "index.html") == "/" && r.URL.RawQuery == "facts"
 }
 
-// serveFacts answers with the fields of ServerFacts, in Raftglass's src/core/base/server-facts.ts.
+// serveFacts answers with the fields of ServerFacts, in Raftglass's src/viewer/core/base/server-facts.ts.
 func (e *Exporter) serveFacts(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")

@@ -3,7 +3,7 @@
  * saved as text, pasted, or forwarded within a raw one, and begin at their `From:` line.
  */
 import PostalMime, { type Address, addressParser } from "postal-mime";
-import { decodeText } from "../../../src/core/inputs/index.ts";
+import { decodeText } from "../../../src/workbench/core/inputs/index.ts";
 import { type LinkedLine, linkedLines } from "./links-in-text.ts";
 
 export interface Mail {

@@ -7,7 +7,7 @@ import {
   seconds,
   worldAfter,
 } from "../../../src/classroom/core/simulation/index.ts";
-import { type DemoCommand, decode } from "../../../src/core/stream/protocol/index.ts";
+import { type DemoCommand, decode } from "../../../src/viewer/core/protocol/index.ts";
 import { DemoDirector } from "../../demo/demo-director.ts";
 import { demoSetup, worldWithLeader } from "./cluster-setup.ts";
 import { demoReporting, demoSchedule, simulatedStage } from "./simulated-demo.ts";

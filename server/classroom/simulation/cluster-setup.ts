@@ -21,7 +21,7 @@ import {
   seconds,
   setupOf,
 } from "../../../src/classroom/core/simulation/index.ts";
-import { randomFrom } from "../../../src/core/base/index.ts";
+import { randomFrom } from "../../../src/viewer/core/base/index.ts";
 
 export interface SimulatedClusterFlags {
   /** The number of all nodes. Those beyond 15 are learners. */

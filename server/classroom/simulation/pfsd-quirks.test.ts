@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { START } from "../../../src/core/base/index.ts";
+import { START } from "../../../src/viewer/core/base/index.ts";
 import {
   worldAfter,
   inMilliseconds,

@@ -7,7 +7,7 @@ import {
   leaderOf,
   milliseconds,
 } from "../../../src/classroom/core/simulation/index.ts";
-import { canRetry } from "../../../src/core/stream/clients/index.ts";
+import { canRetry } from "../../../src/viewer/core/clients/index.ts";
 import type { Audience } from "../../demo/audience.ts";
 import { DemoDirector, type DemoStage } from "../../demo/demo-director.ts";
 import { type DemoCluster, demoScript, votersFromLeader } from "../../demo/demo-script.ts";

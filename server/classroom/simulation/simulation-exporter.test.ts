@@ -1,6 +1,6 @@
 import type { RunningExporter } from "../../exporter/exporter-server.ts";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { instant } from "../../../src/core/base/index.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -8,8 +8,8 @@ import {
   apply,
   closeDraft,
   openDraft,
-} from "../../../src/core/stream/cluster/index.ts";
-import { type Message, decode } from "../../../src/core/stream/protocol/index.ts";
+} from "../../../src/viewer/core/cluster/index.ts";
+import { type Message, decode } from "../../../src/viewer/core/protocol/index.ts";
 import { createWorld, leaderOf } from "../../../src/classroom/core/simulation/index.ts";
 import { createAccessGuard } from "../../http/access-guard.ts";
 import { type SimulationExporterOptions, openSimulationExporter } from "./simulation-exporter.ts";

@@ -1,13 +1,13 @@
 /** Serves a simulated cluster as an exporter: all viewers see the same world. */
 import type { IncomingMessage } from "node:http";
-import { type Result, START, entryOf, ok } from "../../../src/core/base/index.ts";
-import { KeptPast } from "../../../src/core/stream/merge/index.ts";
+import { type Result, START, entryOf, ok } from "../../../src/viewer/core/base/index.ts";
+import { KeptPast } from "../../../src/workbench/core/stream/merge/index.ts";
 import {
   type Dialect,
   type Message,
   type NodeReport,
   encode,
-} from "../../../src/core/stream/protocol/index.ts";
+} from "../../../src/viewer/core/protocol/index.ts";
 import {
   ClusterReporter,
   type FactListener,

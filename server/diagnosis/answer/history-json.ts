@@ -1,5 +1,5 @@
 /** The members, leaders and elections that `history --json` prints: see docs/reference/json.md. */
-import { extended } from "../../../src/core/base/index.ts";
+import { extended } from "../../../src/viewer/core/base/index.ts";
 import {
   type RecordingHistory,
   type Report,

@@ -1,5 +1,5 @@
 /** Names the files that an answer leaves out, briefly enough for `status`. */
-import { countOf, displayText, listOf, plural } from "../../../src/core/base/index.ts";
+import { countOf, displayText, listOf, plural } from "../../../src/viewer/core/base/index.ts";
 import { type LogHistory, fileName } from "../../../src/diagnosis/core/logs/index.ts";
 
 const FILES_NAMED = 3;

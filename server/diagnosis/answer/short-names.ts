@@ -1,5 +1,5 @@
 /** Shortens long names of members, so that they leave room for the rest of a sentence. */
-import type { Problem } from "../../../src/core/stream/protocol/index.ts";
+import type { Problem } from "../../../src/viewer/core/protocol/index.ts";
 import {
   type LogMember,
   isAddress,

@@ -1,7 +1,11 @@
 /** The facts of a cluster at one time: only what its members reported. */
-import { compareNames } from "../../../src/core/base/index.ts";
-import type { ProblemFinding, MemberSettings, Program } from "../../../src/core/problems/index.ts";
-import type { LinkFault } from "../../../src/core/stream/protocol/index.ts";
+import { compareNames } from "../../../src/viewer/core/base/index.ts";
+import type {
+  ProblemFinding,
+  MemberSettings,
+  Program,
+} from "../../../src/workbench/core/problems/index.ts";
+import type { LinkFault } from "../../../src/viewer/core/protocol/index.ts";
 
 /** The leader's view of one member. */
 export interface LogProgress {

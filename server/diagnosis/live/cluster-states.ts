@@ -1,5 +1,5 @@
 /** Rebuilds the cluster after any number of a history's messages, from periodic copies. */
-import { instant } from "../../../src/core/base/index.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
 import type { TimedMessage } from "../../../src/diagnosis/core/logs/index.ts";
 import {
   type Cluster,
@@ -7,8 +7,8 @@ import {
   assess,
   reduce,
   snapshotOf,
-} from "../../../src/core/stream/cluster/index.ts";
-import type { StateMessage } from "../../../src/core/stream/protocol/index.ts";
+} from "../../../src/viewer/core/cluster/index.ts";
+import type { StateMessage } from "../../../src/viewer/core/protocol/index.ts";
 
 /** The interval, in messages, at which a copy of the cluster is kept. */
 const STEP = 256;

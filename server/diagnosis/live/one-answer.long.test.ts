@@ -11,20 +11,20 @@ import {
   answerOf,
   statusToKeep,
 } from "../../../src/diagnosis/core/answer/index.ts";
-import { START, entryOf, groupBy } from "../../../src/core/base/index.ts";
+import { START, entryOf, groupBy } from "../../../src/viewer/core/base/index.ts";
 import {
   LiveHistory,
   LogReader,
   recordingText,
   wholeHistoryOf,
 } from "../../../src/diagnosis/core/logs/index.ts";
-import { assessSituation } from "../../../src/core/stream/analysis/index.ts";
+import { assessSituation } from "../../../src/workbench/core/stream/analysis/index.ts";
 import {
   LINE,
   createLineWriter,
   headerLine,
   readRecording,
-} from "../../../src/core/stream/recording/index.ts";
+} from "../../../src/workbench/core/stream/recording/index.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";
 import { type TimedLine, trueOutages } from "../../../tests/support/server/true-outages.ts";
 import { LiveLogs } from "./live-logs.ts";

@@ -1,7 +1,7 @@
 /** Reads the previous and current logs of the pods that `history --kubectl` names. */
 import { setMaxListeners } from "node:events";
-import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import { decoded } from "../../../src/core/inputs/index.ts";
+import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
+import { decoded } from "../../../src/workbench/core/inputs/index.ts";
 import { noRaftText, readLogs } from "../../../src/diagnosis/core/logs/index.ts";
 import { ProgramError } from "../follow/child-program.ts";
 import { ContainerLog } from "../follow/pods/container-log.ts";

@@ -1,7 +1,7 @@
 /**
  * Converts between the times in opened logs and the page's clock. A live page doesn't load this.
  */
-import { type Instant, instant } from "../../core/base/index.ts";
+import { type Instant, instant } from "../../viewer/core/base/index.ts";
 import type { LogHistory, MemberGap } from "../core/logs/index.ts";
 import type { ReadHistory } from "./opened-logs.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { instant } from "../../core/base/index.ts";
+import { instant } from "../../viewer/core/base/index.ts";
 import { lineOf } from "./raft-lines.ts";
 import { etcdLine, openTexts } from "../../../tests/support/app/logs-fixture.ts";
 

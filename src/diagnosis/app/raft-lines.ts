@@ -1,5 +1,5 @@
 /** Gives log lines their corrected times and writers, and lists the lines that are about Raft. */
-import { type Instant, firstIndexWhere, memoizeWeak } from "../../core/base/index.ts";
+import { type Instant, firstIndexWhere, memoizeWeak } from "../../viewer/core/base/index.ts";
 import {
   type LinePlace,
   type LogHistory,
@@ -7,7 +7,7 @@ import {
   clockOffsetAt,
   unwrap,
 } from "../core/logs/index.ts";
-import type { ShownFact } from "../../app/store/session-logs.ts";
+import type { ShownFact } from "../../workbench/app/store/session-logs.ts";
 import { instantIn } from "./log-times.ts";
 import type { LogLine } from "./opened-logs.ts";
 

@@ -2,7 +2,7 @@
  * Extends opened logs with the data and functions that the viewer's cards, lists and timeline need.
  */
 import { historyEnd, isUndated } from "../core/logs/index.ts";
-import type { SessionLogs } from "../../app/store/session-logs.ts";
+import type { SessionLogs } from "../../workbench/app/store/session-logs.ts";
 import { instantIn, logGapsOf } from "./log-times.ts";
 import type { OpenedLogs, ReadHistory } from "./opened-logs.ts";
 

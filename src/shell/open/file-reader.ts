@@ -1,19 +1,22 @@
 /** Answers the page's requests about files. Runs in the worker, or in a page that has none. */
-import { type Instant, type Result, displayText } from "../../core/base/index.ts";
+import { type Instant, type Result, displayText } from "../../viewer/core/base/index.ts";
 import {
   InputError,
   type OpenedRecording,
   type RecordingPart,
   openInputs,
-} from "../../core/inputs/index.ts";
+} from "../../workbench/core/inputs/index.ts";
 import { ReadAhead, type Threads } from "../../diagnosis/core/logs/index.ts";
 import { TEXT_FORMATS } from "../text-formats.ts";
 import type { HistoryChoice } from "../../diagnosis/app/opened-logs.ts";
-import type { OpenedFile } from "../../app/store/index.ts";
-import type { ResumePoint } from "../../app/files/reading/stored-recordings.ts";
-import { BatchWriter, type EntryBatch } from "../../app/files/reading/batch.ts";
-import { namedBytes } from "../../app/files/reading/blob-bytes.ts";
-import { EntryReader, type RecordingIndex } from "../../app/files/reading/entry-reader.ts";
+import type { OpenedFile } from "../../workbench/app/store/index.ts";
+import type { ResumePoint } from "../../workbench/app/files/reading/stored-recordings.ts";
+import { BatchWriter, type EntryBatch } from "../../workbench/app/files/reading/batch.ts";
+import { namedBytes } from "../../workbench/app/files/reading/blob-bytes.ts";
+import {
+  EntryReader,
+  type RecordingIndex,
+} from "../../workbench/app/files/reading/entry-reader.ts";
 import {
   type LogFilesReading,
   type LogsRead,

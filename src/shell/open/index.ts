@@ -3,8 +3,8 @@ import {
   type RecordingOpener,
   type RecordingOpenerDeps,
   createRecordingOpener,
-} from "../../app/files/open/index.ts";
-import type { RunsReader } from "../../app/files/open/player.ts";
+} from "../../workbench/app/files/open/index.ts";
+import type { RunsReader } from "../../workbench/app/files/open/player.ts";
 import { openFiles } from "./open-files.ts";
 
 export function createOpener(

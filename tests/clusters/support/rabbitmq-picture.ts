@@ -4,7 +4,7 @@ import {
   isIsolated,
   isLeading,
   isTakingPart,
-} from "../../../src/core/stream/cluster/index.ts";
+} from "../../../src/viewer/core/cluster/index.ts";
 import { type Picture, firstWhere } from "./picture.ts";
 import type { RabbitCluster } from "./rabbitmq.ts";
 import type { RabbitNode } from "./rabbitmq-node.ts";

@@ -1,13 +1,13 @@
 /** For tests: a page with its graph, whose frames the test draws. */
 import { stageSession } from "./staged-page.ts";
-import { createViewport } from "../../../src/app/graph/stage/viewport.ts";
-import { lineWithCause } from "../../../src/app/incidents/alarms/use-explained-line.ts";
-import { drawnState } from "../../../src/app/store/drawing.ts";
-import type { AppStore } from "../../../src/app/store/index.ts";
-import { SentenceTeller } from "../../../src/app/summary/sentence-teller.ts";
-import { wordsOf } from "../../../src/app/summary/wordings.ts";
-import { connectionOf } from "../../../src/app/ui/status/index.ts";
-import { createLayout } from "../../../src/core/picture/layout/index.ts";
+import { createViewport } from "../../../src/viewer/app/graph/viewport.ts";
+import { lineWithCause } from "../../../src/workbench/app/incidents/alarms/use-explained-line.ts";
+import { drawnState } from "../../../src/workbench/app/store/drawing.ts";
+import type { AppStore } from "../../../src/workbench/app/store/index.ts";
+import { SentenceTeller } from "../../../src/workbench/app/summary/sentence-teller.ts";
+import { wordsOf } from "../../../src/workbench/app/summary/wordings.ts";
+import { connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
+import { createLayout } from "../../../src/viewer/core/picture/layout/index.ts";
 
 const SURROUNDINGS = {
   size: { width: 900, height: 560 },

@@ -1,5 +1,5 @@
 /** For tests: runs jobs without a worker. Their events arrive later, one by one. */
-import type { BrowserEnvironment } from "../../../src/app/sources/socket.ts";
+import type { BrowserEnvironment } from "../../../src/viewer/app/socket/index.ts";
 import type {
   Job,
   JobEventOf,

@@ -1,5 +1,5 @@
 /** For tests: runs the engine without a worker. Its responses also arrive later. */
-import type { BrowserEnvironment } from "../../../src/app/sources/socket.ts";
+import type { BrowserEnvironment } from "../../../src/viewer/app/socket/index.ts";
 import { Engine } from "../../../src/classroom/app/simulation/engine/engine.ts";
 import type {
   NumberedRequest,

@@ -1,16 +1,16 @@
 /** For tests: a session whose clock the test controls. */
-import { type Instant, instant } from "../../../src/core/base/index.ts";
-import { ObserverJournal } from "../../../src/core/stream/journal/index.ts";
-import { Observer } from "../../../src/core/stream/observer/index.ts";
-import { type EventLog, createEventLog } from "../../../src/core/stream/event-log/index.ts";
-import { Inbox } from "../../../src/app/store/inbox.ts";
+import { type Instant, instant } from "../../../src/viewer/core/base/index.ts";
+import { ObserverJournal } from "../../../src/workbench/core/stream/journal/index.ts";
+import { Observer } from "../../../src/workbench/core/stream/observer/index.ts";
+import { type EventLog, createEventLog } from "../../../src/viewer/core/event-log/index.ts";
+import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
 import {
   Attachments,
   type Session,
   type SourceName,
   createAppStore,
-} from "../../../src/app/store/index.ts";
-import type { SourceClock } from "../../../src/app/store/source-clock.ts";
+} from "../../../src/workbench/app/store/index.ts";
+import type { SourceClock } from "../../../src/workbench/app/store/source-clock.ts";
 
 export const LIVE: SourceName = { type: "live", url: "ws://host:10100/" };
 

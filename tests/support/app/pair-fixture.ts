@@ -1,9 +1,12 @@
 /** For tests: opens recordings with a few roles as the page does, under a fake clock. */
 import { createOpener } from "../../../src/shell/open/index.ts";
-import { instant } from "../../../src/core/base/index.ts";
-import { createLineWriter, headerLine } from "../../../src/core/stream/recording/index.ts";
-import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
-import { StoredRecording } from "../../../src/app/files/open/index.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
+import {
+  createLineWriter,
+  headerLine,
+} from "../../../src/workbench/core/stream/recording/index.ts";
+import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
+import { StoredRecording } from "../../../src/workbench/app/files/open/index.ts";
 import { FakeEnvironment } from "./fake-environment.ts";
 import {
   type Actions,
@@ -13,9 +16,9 @@ import {
   type AppStore,
   createAppStore,
   Attachments,
-} from "../../../src/app/store/index.ts";
-import { RecordingPair } from "../../../src/app/compare/side-by-side/pair.ts";
-import { Inbox } from "../../../src/app/store/inbox.ts";
+} from "../../../src/workbench/app/store/index.ts";
+import { RecordingPair } from "../../../src/workbench/app/compare/side-by-side/pair.ts";
+import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
 
 export const NOON = 1_764_072_000_000;
 

@@ -1,6 +1,6 @@
 /** For tests: a page that watches a cluster which may split. Nodes are given by their numbers. */
-import { splitInView } from "../../../src/app/store/split-in-view.ts";
-import { encode } from "../../../src/core/stream/protocol/index.ts";
+import { splitInView } from "../../../src/workbench/app/store/split-in-view.ts";
+import { encode } from "../../../src/viewer/core/protocol/index.ts";
 import {
   type Action,
   ClusterReporter,
@@ -11,7 +11,7 @@ import {
   milliseconds,
   setupOf,
 } from "../../../src/classroom/core/simulation/index.ts";
-import { instant } from "../../../src/core/base/index.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
 import { fakePage } from "./fake-session.ts";
 
 function watchingPage() {

@@ -1,5 +1,5 @@
 /** For tests: reports of etcd members, and the states that the bridge makes of them. */
-import { definedFields } from "../../../src/core/base/schemas.ts";
+import { definedFields } from "../../../src/viewer/core/base/schemas.ts";
 import { nodeOf } from "../../../server/diagnosis/bridge/bridge-messages.ts";
 import type { LastReplies } from "../../../server/diagnosis/bridge/etcd/last-replies.ts";
 import { memberFactsOf } from "../../../server/diagnosis/bridge/etcd/member-facts.ts";

@@ -1,8 +1,8 @@
 /** Fake members of an etcd cluster for tests, over real sockets, which can be made to fail. */
-import { isObject } from "../../../src/core/base/index.ts";
+import { isObject } from "../../../src/viewer/core/base/index.ts";
 import { type FakeGrpc, type FakeGrpcCall, type FakeGrpcReply, fakeGrpc } from "./fake-grpc.ts";
 import { type FakeServer, fakeServer } from "./fake-server.ts";
-import { TEXT, validate } from "../../../src/core/base/schemas.ts";
+import { TEXT, validate } from "../../../src/viewer/core/base/schemas.ts";
 import {
   decodeMessage,
   encodeMessage,

@@ -1,5 +1,5 @@
 /** The model solution of each exercise. The page and the command line know none. */
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import { beginningOf } from "../../../src/classroom/core/exercises/judge.ts";
 import type { Exercise } from "../../../src/classroom/core/exercises/index.ts";
 import { act, host, partition, read, write } from "../../../src/classroom/core/lessons/lesson.ts";

@@ -5,7 +5,7 @@ import type {
   Message,
   NodeReport,
   StateMessage,
-} from "../../../src/core/stream/protocol/index.ts";
+} from "../../../src/viewer/core/protocol/index.ts";
 
 /** Few, so that messages meet; and among them those that break maps made of objects. */
 const UUIDS = ["a", "b", "c", "__proto__", "constructor", "toString", "hasOwnProperty", "\ud800"];

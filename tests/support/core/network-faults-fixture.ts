@@ -1,6 +1,6 @@
 /** A cluster with random failures, for tests. A seed decides everything; each step is checked. */
 
-import { nextRandom, requireValue } from "../../../src/core/base/index.ts";
+import { nextRandom, requireValue } from "../../../src/viewer/core/base/index.ts";
 import {
   type Disk,
   type LogEntry,

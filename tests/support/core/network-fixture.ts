@@ -1,6 +1,6 @@
 /** A small cluster for tests, with disks and a message queue that the test controls. */
 
-import { assert, requireValue } from "../../../src/core/base/index.ts";
+import { assert, requireValue } from "../../../src/viewer/core/base/index.ts";
 import {
   type Disk,
   type StepInput,

@@ -1,12 +1,12 @@
 /** The log of one client of a relay, the same for every format of the stream. */
-import { GREETING_START } from "../../../src/core/stream/relay/greeting.ts";
-import { isObject, parseJson } from "../../../src/core/base/index.ts";
-import { RELAY_PROTOCOL, positionIn, readPacket } from "../../../src/core/stream/relay/packet.ts";
+import { GREETING_START } from "../../../src/viewer/core/relay/greeting.ts";
+import { isObject, parseJson } from "../../../src/viewer/core/base/index.ts";
+import { RELAY_PROTOCOL, positionIn, readPacket } from "../../../src/viewer/core/relay/packet.ts";
 import {
   type StreamPosition,
   type StateReason,
   parsePosition,
-} from "../../../src/core/stream/relay/index.ts";
+} from "../../../src/viewer/core/relay/index.ts";
 
 export type ClientFormat = "plain" | "raftglass.v1" | "sse";
 

@@ -2,8 +2,8 @@
  * Runs one random schedule from a seed: an exporter that comes and goes, a relay that restarts, and
  * clients that stall, disconnect and return. Returns the broken promises.
  */
-import { nextRandom, requireValue } from "../../../src/core/base/index.ts";
-import type { ExporterLink } from "../../../src/core/stream/relay/index.ts";
+import { nextRandom, requireValue } from "../../../src/viewer/core/base/index.ts";
+import type { ExporterLink } from "../../../src/viewer/core/relay/index.ts";
 import { type ManualClock, createManualClock } from "../server/manual-clock.ts";
 import { RelayFeed } from "../../../server/relay/feed.ts";
 import { createRelayLog } from "../../../server/relay/relay-log.ts";

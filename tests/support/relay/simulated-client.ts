@@ -1,5 +1,5 @@
 /** A client of a relay over a network in memory, which reads when the schedule says so. */
-import type { StreamPosition } from "../../../src/core/stream/relay/index.ts";
+import type { StreamPosition } from "../../../src/viewer/core/relay/index.ts";
 import type { RelayHub } from "../../../server/relay/relay-hub.ts";
 import {
   PACKET_FORMAT,

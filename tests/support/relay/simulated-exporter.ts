@@ -1,5 +1,5 @@
 /** An exporter and its one connection, over a network in memory. */
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import type {
   ConnectExporter,
   ConnectionEnd,

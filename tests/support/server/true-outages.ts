@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
-import { instant } from "../../../src/core/base/index.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
 import { type LogHistory, historyEnd, unwrap } from "../../../src/diagnosis/core/logs/index.ts";
 import { messagesOf } from "../../../src/diagnosis/core/logs/recording/to-recording.ts";
 import {
@@ -12,7 +12,7 @@ import {
   assess,
   isTakingPart,
   reduce,
-} from "../../../src/core/stream/cluster/index.ts";
+} from "../../../src/viewer/core/cluster/index.ts";
 import type { LogLines } from "./log-samples.ts";
 import { visibleNamesIn } from "./visible-names.ts";
 

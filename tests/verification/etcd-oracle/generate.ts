@@ -1,6 +1,6 @@
 /** Generates a random script from a seed. Equal seeds give equal scripts. */
 
-import { requireValue, randomFrom } from "../../../src/core/base/index.ts";
+import { requireValue, randomFrom } from "../../../src/viewer/core/base/index.ts";
 import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
 import type { ScriptCluster, ScriptCommand, Crash, Script } from "./script.ts";
 

@@ -1,6 +1,6 @@
 /** Runs the commands of etcd's interaction format on a cluster of ours. */
 
-import { type Result, fail, ok } from "../../../src/core/base/index.ts";
+import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
 import {
   type MembershipChange,
   type RaftMessage,

@@ -3,7 +3,7 @@
 import { closeNodeDraft, openNodeDraft } from "../../../src/classroom/core/raft/draft.ts";
 import { applyOnce } from "../../../src/classroom/core/raft/apply.ts";
 import { takeInput } from "../../../src/classroom/core/raft/step.ts";
-import { type Result, fail, ok } from "../../../src/core/base/index.ts";
+import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
 import {
   type StepInput,
   type Log,

@@ -1,6 +1,6 @@
 /** One of our nodes with its disk and a state machine that appends all values. */
 
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import {
   type Disk,
   type StepInput,

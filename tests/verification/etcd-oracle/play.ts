@@ -1,6 +1,6 @@
 /** Plays a script on our implementation. play.go does the same with etcd's library. */
 
-import { assert, requireValue } from "../../../src/core/base/index.ts";
+import { assert, requireValue } from "../../../src/viewer/core/base/index.ts";
 import {
   type StepInput,
   type RaftMessage,

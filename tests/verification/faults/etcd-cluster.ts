@@ -7,7 +7,7 @@ import { GOING_AWAY } from "../../../server/exporter/close-codes.ts";
 import { createAccessGuard } from "../../../server/http/access-guard.ts";
 import { type EtcdDemo, openEtcdDemo } from "../../../server/real-etcd/etcd-demo.ts";
 import type { Member } from "../../../server/real-etcd/member.ts";
-import { entryOf } from "../../../src/core/base/index.ts";
+import { entryOf } from "../../../src/viewer/core/base/index.ts";
 import type { Conditions } from "./director.ts";
 import { DiskFollower } from "./etcd-disk-follower.ts";
 import { askStatus, probe } from "./etcd-witness.ts";

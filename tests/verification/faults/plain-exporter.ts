@@ -3,7 +3,7 @@
  * dead or frozen member with its last role, until its own timeout ends.
  */
 import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
-import type { Message, NodeReport } from "../../../src/core/stream/protocol/index.ts";
+import type { Message, NodeReport } from "../../../src/viewer/core/protocol/index.ts";
 import type { Line, Stream } from "../laws/stream.ts";
 import { nameOf } from "./simulated-cluster.ts";
 import type { Passage, Step, Trace } from "./views/trace.ts";

@@ -13,7 +13,7 @@ import {
   type Message,
   type NodeReport,
   roleText,
-} from "../../../src/core/stream/protocol/index.ts";
+} from "../../../src/viewer/core/protocol/index.ts";
 import type { Conditions } from "./director.ts";
 import type { ReportedCall } from "./simulated-calls.ts";
 import { EPOCH, type SimulatedCluster, nameOf } from "./simulated-cluster.ts";

@@ -1,18 +1,18 @@
 /** An exporter's stream as a list of decoded messages, which the laws can change and write again. */
-import { instant } from "../../../src/core/base/index.ts";
-import { ExporterStream } from "../../../src/core/stream/merge/exporter-stream.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
+import { ExporterStream } from "../../../src/workbench/core/stream/merge/exporter-stream.ts";
 import {
   type Message,
   type StateMessage,
   decode,
   encode,
-} from "../../../src/core/stream/protocol/index.ts";
+} from "../../../src/viewer/core/protocol/index.ts";
 import {
   LINE,
   type RecordingEntry,
   createLineWriter,
   headerLine,
-} from "../../../src/core/stream/recording/index.ts";
+} from "../../../src/workbench/core/stream/recording/index.ts";
 
 /** A frame, or a change of the connection. */
 export interface Line {

@@ -1,7 +1,7 @@
 /** The judge of the drawn moment notices a picture that breaks its rules. */
 import { expect, it } from "vitest";
-import type { StagedFrame } from "../../../src/app/graph/stage/staged-session.ts";
-import type { Cluster } from "../../../src/core/stream/cluster/index.ts";
+import type { StagedFrame } from "../../../src/viewer/app/graph/staged-session.ts";
+import type { Cluster } from "../../../src/viewer/core/cluster/index.ts";
 import { judge } from "./judge.ts";
 import { quickStream } from "./quick.ts";
 

@@ -1,6 +1,6 @@
 /** Shows a stream to the page frame by frame, and holds what is drawn against what was true. */
-import type { StagedFrame } from "../../../src/app/graph/stage/staged-session.ts";
-import { type Cluster, nameOf } from "../../../src/core/stream/cluster/index.ts";
+import type { StagedFrame } from "../../../src/viewer/app/graph/staged-session.ts";
+import { type Cluster, nameOf } from "../../../src/viewer/core/cluster/index.ts";
 import { drawnPage } from "../../support/app/drawn-page.ts";
 import { toldWin } from "../../support/core/wins.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";

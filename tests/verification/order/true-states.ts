@@ -4,9 +4,9 @@ import {
   type ClusterNode,
   isLeading,
   statusOf,
-} from "../../../src/core/stream/cluster/index.ts";
-import type { EventLog } from "../../../src/core/stream/event-log/index.ts";
-import { electionKindOf } from "../../../src/core/stream/protocol/index.ts";
+} from "../../../src/viewer/core/cluster/index.ts";
+import type { EventLog } from "../../../src/viewer/core/event-log/index.ts";
+import { electionKindOf } from "../../../src/viewer/core/protocol/index.ts";
 
 interface TrueState {
   readonly roles: string;

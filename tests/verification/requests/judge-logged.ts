@@ -1,12 +1,12 @@
 /** Holds the sum of a burst, and what is said of an entry with two terms, against the true entries. */
-import { sumUpBurst } from "../../../src/app/clicker/burst-step.ts";
-import { StopFinder } from "../../../src/app/clicker/stops.ts";
-import { logInView } from "../../../src/app/replicated-log/log-in-view.ts";
-import { writeReplayOf } from "../../../src/app/slow-motion/writes.ts";
-import type { Session } from "../../../src/app/store/index.ts";
-import { instant } from "../../../src/core/base/index.ts";
-import { BURST_PAUSE_MS } from "../../../src/core/history/detect/replicated-log/index.ts";
-import type { EntryId } from "../../../src/core/stream/replicated-log/index.ts";
+import { sumUpBurst } from "../../../src/workbench/app/clicker/burst-step.ts";
+import { StopFinder } from "../../../src/workbench/app/clicker/stops.ts";
+import { logInView } from "../../../src/workbench/app/replicated-log/log-in-view.ts";
+import { writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
+import type { Session } from "../../../src/workbench/app/store/index.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
+import { BURST_PAUSE_MS } from "../../../src/workbench/core/history/detect/replicated-log/index.ts";
+import type { EntryId } from "../../../src/workbench/core/stream/replicated-log/index.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { endOf } from "../laws/stream.ts";
 import type { Judgement } from "./judge.ts";

@@ -3,7 +3,7 @@
  * simulator's own messages say what each call really carried.
  */
 import type { RaftMessage } from "../../../src/classroom/core/raft/index.ts";
-import type { Message } from "../../../src/core/stream/protocol/index.ts";
+import type { Message } from "../../../src/viewer/core/protocol/index.ts";
 import { picker } from "../truth/faults.ts";
 import { drawLecture } from "../faults/lectures/lecture.ts";
 import { nameOf } from "../faults/simulated-cluster.ts";

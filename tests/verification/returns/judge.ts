@@ -1,10 +1,10 @@
 /** Reads what the page says of returns, and holds each claim against what the members really did. */
-import { returnReplayOf } from "../../../src/app/slow-motion/writes.ts";
-import { replicatedLogOf } from "../../../src/app/store/replicated-log.ts";
-import { summarize } from "../../../src/app/summary/summarize.ts";
-import { buildStatusLine, connectionOf } from "../../../src/app/ui/status/index.ts";
+import { returnReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
+import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
+import { summarize } from "../../../src/workbench/app/summary/summarize.ts";
+import { buildStatusLine, connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
 import { type RaftNode, lastIndex } from "../../../src/classroom/core/raft/index.ts";
-import { instant } from "../../../src/core/base/index.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { nameOf } from "../faults/simulated-cluster.ts";
 import type { HandledCall, Trial } from "./trial.ts";

@@ -1,6 +1,6 @@
 /** Visits every world that can be reached within the bounds, and checks each. */
 
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import type { SimulatedViolation } from "../../../src/classroom/core/invariants/index.ts";
 import { StateGraph, type PlayedPath } from "./state-graph.ts";
 import { BitSet } from "./bit-sets.ts";

@@ -4,7 +4,7 @@
  */
 
 import { hasBecomeLeader } from "../../../src/classroom/core/invariants/checked-step.ts";
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import {
   type FaultId,
   type StepInput,

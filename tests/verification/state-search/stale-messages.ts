@@ -1,7 +1,7 @@
 /** Recognises messages that can no longer have any effect. */
 
 import type { AppendEntries, Heartbeat } from "../../../src/classroom/core/raft/messages.ts";
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import {
   type RaftMessage,
   NOBODY,

@@ -4,7 +4,7 @@
  * is taken with.
  */
 
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
 import { ALL_MILESTONES, type Milestone, milestonesOf } from "./coverage.ts";
 import { mirroredId } from "./symmetry-reduction.ts";

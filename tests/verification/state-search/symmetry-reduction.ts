@@ -4,7 +4,7 @@
  */
 
 import type { CheckHistory } from "../../../src/classroom/core/invariants/history.ts";
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import type {
   Disk,
   RaftMessage,

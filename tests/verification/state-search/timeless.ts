@@ -1,6 +1,6 @@
 /** Removes timers, random state and other data that no decision depends on in the small world. */
 
-import { requireValue } from "../../../src/core/base/index.ts";
+import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import { NOBODY, type RaftNode } from "../../../src/classroom/core/raft/index.ts";
 import type { CheckedNode } from "../../../src/classroom/core/invariants/index.ts";
 

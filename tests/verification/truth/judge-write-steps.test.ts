@@ -1,18 +1,18 @@
 /** Judges the replay of every entry in random runs, and shows that the judge finds false steps. */
 import { expect, test } from "vitest";
-import { writeReplayOf } from "../../../src/app/slow-motion/writes.ts";
+import { writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
 import {
   ClusterReporter,
   inMilliseconds,
   replay,
 } from "../../../src/classroom/core/simulation/index.ts";
 import { randomRun } from "../../../src/classroom/core/simulation/search/random-run.ts";
-import { instant } from "../../../src/core/base/index.ts";
+import { instant } from "../../../src/viewer/core/base/index.ts";
 import type {
   ReplayStep,
   WriteView,
-} from "../../../src/core/history/tell/election-replay/index.ts";
-import { encode } from "../../../src/core/stream/protocol/index.ts";
+} from "../../../src/workbench/core/history/tell/election-replay/index.ts";
+import { encode } from "../../../src/viewer/core/protocol/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { shortOrLong } from "../../support/core/long.ts";
 import { WriteTruth, judgeWriteSteps } from "./judge-write-steps.ts";

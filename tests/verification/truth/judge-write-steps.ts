@@ -1,12 +1,12 @@
 /** Holds the steps of a write's replay, as data, against what happened in the simulator. */
 import type { NodeId, RaftNode } from "../../../src/classroom/core/raft/index.ts";
 import { type FactListener, inMilliseconds } from "../../../src/classroom/core/simulation/index.ts";
-import type { Instant } from "../../../src/core/base/index.ts";
+import type { Instant } from "../../../src/viewer/core/base/index.ts";
 import type {
   WriteReplay,
   WriteView,
-} from "../../../src/core/history/tell/election-replay/index.ts";
-import type { EntryId } from "../../../src/core/stream/replicated-log/index.ts";
+} from "../../../src/workbench/core/history/tell/election-replay/index.ts";
+import type { EntryId } from "../../../src/workbench/core/stream/replicated-log/index.ts";
 
 /** Times are the world's milliseconds. */
 interface TrueEntry extends EntryId {

@@ -1,19 +1,22 @@
 /** The page without its picture: it receives messages as in the browser, and makes its claims. */
-import { EventLogHistory } from "../../../src/core/history/intake/index.ts";
-import { type Instant, instant, ok } from "../../../src/core/base/index.ts";
-import { episodesOf } from "../../../src/core/history/explain/index.ts";
-import { episodeSentence, incidentRow } from "../../../src/core/history/tell/cards/index.ts";
-import type { Incident } from "../../../src/core/history/detect/incidents/index.ts";
-import { silenceLimits } from "../../../src/core/stream/failure-detector/index.ts";
-import type { Source } from "../../../src/app/sources/index.ts";
+import { EventLogHistory } from "../../../src/workbench/core/history/intake/index.ts";
+import { type Instant, instant, ok } from "../../../src/viewer/core/base/index.ts";
+import { episodesOf } from "../../../src/workbench/core/history/explain/index.ts";
+import {
+  episodeSentence,
+  incidentRow,
+} from "../../../src/workbench/core/history/tell/cards/index.ts";
+import type { Incident } from "../../../src/workbench/core/history/detect/incidents/index.ts";
+import { silenceLimits } from "../../../src/workbench/core/stream/failure-detector/index.ts";
+import type { Source } from "../../../src/workbench/app/sources/index.ts";
 import {
   type Assessment,
   type ClusterNode,
   assess,
   isTakingPart,
-} from "../../../src/core/stream/cluster/index.ts";
-import type { Message } from "../../../src/core/stream/protocol/index.ts";
-import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
+} from "../../../src/viewer/core/cluster/index.ts";
+import type { Message } from "../../../src/viewer/core/protocol/index.ts";
+import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
 import {
   type Session,
   type AppStore,
@@ -21,10 +24,10 @@ import {
   idleSince,
   lastConfirmation,
   Attachments,
-} from "../../../src/app/store/index.ts";
-import { combineSlices } from "../../../src/app/store/app-store.ts";
+} from "../../../src/workbench/app/store/index.ts";
+import { combineSlices } from "../../../src/workbench/app/store/app-store.ts";
 import { createFakeStore } from "../../support/app/fake-store.ts";
-import { Inbox } from "../../../src/app/store/inbox.ts";
+import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
 import { ANY_NUMBER, anyWin } from "../../support/core/wins.ts";
 
 /** What the page says at an instant; undefined while it dates that to an earlier message. */

@@ -4,7 +4,7 @@ import { RelayFeed } from "../../../server/relay/feed.ts";
 import { RelayHub } from "../../../server/relay/relay-hub.ts";
 import { createRelayLog } from "../../../server/relay/relay-log.ts";
 import { Upstream } from "../../../server/relay/upstream.ts";
-import { type Message, encode } from "../../../src/core/stream/protocol/index.ts";
+import { type Message, encode } from "../../../src/viewer/core/protocol/index.ts";
 import { ClusterReporter, type World } from "../../../src/classroom/core/simulation/index.ts";
 import { brokenEnd } from "../../support/relay/simulated-exporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";

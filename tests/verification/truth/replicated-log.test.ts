@@ -1,14 +1,14 @@
 /** Holds the rebuilt logs against the simulator's real ones, in random runs with every kind of fault. */
 import { expect, it } from "vitest";
-import { instant, randomFrom } from "../../../src/core/base/index.ts";
-import type { EntryName } from "../../../src/core/stream/protocol/index.ts";
+import { instant, randomFrom } from "../../../src/viewer/core/base/index.ts";
+import type { EntryName } from "../../../src/viewer/core/protocol/index.ts";
 import {
   type EntryId,
   type MemberLog,
   type ReplicatedLogs,
   cellAt,
   nameIn,
-} from "../../../src/core/stream/replicated-log/index.ts";
+} from "../../../src/workbench/core/stream/replicated-log/index.ts";
 import {
   type LogEntry,
   type RaftNode,

@@ -5,10 +5,10 @@ import { replaysIn } from "../../support/app/exporter-runs.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { shortOrLong } from "../../support/core/long.ts";
 import { readRun } from "../../support/server/exporter-runs.ts";
-import { instant, randomFrom } from "../../../src/core/base/index.ts";
-import type { ReplayStep } from "../../../src/core/history/tell/election-replay/index.ts";
-import { statusOf } from "../../../src/core/stream/cluster/index.ts";
-import { FrameDecoder, encode, isVoteGranted } from "../../../src/core/stream/protocol/index.ts";
+import { instant, randomFrom } from "../../../src/viewer/core/base/index.ts";
+import type { ReplayStep } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
+import { statusOf } from "../../../src/viewer/core/cluster/index.ts";
+import { FrameDecoder, encode, isVoteGranted } from "../../../src/viewer/core/protocol/index.ts";
 import {
   ClusterReporter,
   type FactListener,

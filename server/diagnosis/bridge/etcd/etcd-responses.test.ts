@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseJson } from "../../../../src/core/base/index.ts";
+import { parseJson } from "../../../../src/viewer/core/base/index.ts";
 import {
   LIST,
   NEWER_FIELDS,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ok, requireValue } from "../../../../src/core/base/index.ts";
+import { ok, requireValue } from "../../../../src/viewer/core/base/index.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import { memberFactsOf } from "./member-facts.ts";
 import { type LastReplies, type LastReply, lastRepliesIn } from "./last-replies.ts";

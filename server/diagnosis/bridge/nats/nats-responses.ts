@@ -1,6 +1,12 @@
 /** Reads nats-server's monitoring endpoints. Checked against recorded responses of 2.9. */
 import * as v from "valibot";
-import { type Result, copyString, fail, ok, parseJson } from "../../../../src/core/base/index.ts";
+import {
+  type Result,
+  copyString,
+  fail,
+  ok,
+  parseJson,
+} from "../../../../src/viewer/core/base/index.ts";
 import { natsPeerId } from "../../../../src/diagnosis/core/logs/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import {
@@ -11,7 +17,7 @@ import {
   objectWith,
   validItems,
   validate,
-} from "../../../../src/core/base/schemas.ts";
+} from "../../../../src/viewer/core/base/schemas.ts";
 
 /** `/varz`: the server's identity. */
 export interface ServerIdentity {

@@ -14,7 +14,7 @@ import {
   watching,
 } from "../../../../tests/support/bridge/nats-group-fixture.ts";
 import { clusterOf } from "../../../../tests/support/bridge/viewed-cluster.ts";
-import { assessHealth } from "../../../../src/core/stream/analysis/index.ts";
+import { assessHealth } from "../../../../src/workbench/core/stream/analysis/index.ts";
 import { peerOf } from "./nats-responses.ts";
 
 const JSZ = "/jsz?raft=1";

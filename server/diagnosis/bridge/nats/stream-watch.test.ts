@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { fail, ok } from "../../../../src/core/base/index.ts";
+import { fail, ok } from "../../../../src/viewer/core/base/index.ts";
 import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
 import { TOO_LARGE } from "../client/failure.ts";
 import { type StreamGroup, peerOf, readJsz } from "./nats-responses.ts";

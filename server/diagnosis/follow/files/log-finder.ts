@@ -1,6 +1,6 @@
 /** Finds the logs under the given paths, repeatedly, and reports what it skips. */
-import { displayText } from "../../../../src/core/base/index.ts";
-import { PieceDecoder, encodingRefusal } from "../../../../src/core/inputs/index.ts";
+import { displayText } from "../../../../src/viewer/core/base/index.ts";
+import { PieceDecoder, encodingRefusal } from "../../../../src/workbench/core/inputs/index.ts";
 import {
   hasLogEnding,
   logsAmong,

@@ -1,5 +1,5 @@
 /** Reads one log from its current file and its rotated files: each line once, and in order. */
-import { unreadableEncodingOf } from "../../../../src/core/inputs/index.ts";
+import { unreadableEncodingOf } from "../../../../src/workbench/core/inputs/index.ts";
 import type { FollowedLog } from "../follower.ts";
 import {
   type FileAccess,

@@ -1,7 +1,7 @@
 /** However a log is rotated, truncated and compressed, each line arrives once, in order. */
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { ok, randomFrom } from "../../../../src/core/base/index.ts";
+import { ok, randomFrom } from "../../../../src/viewer/core/base/index.ts";
 import { LogWriter } from "../../../../tests/support/server/log-writer.ts";
 import { RecordingSink } from "../../../../tests/support/server/recording-sink.ts";
 import { folderOf } from "../../../../tests/support/server/temporary.ts";

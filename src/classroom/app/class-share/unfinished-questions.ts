@@ -7,9 +7,9 @@
  */
 import * as v from "valibot";
 import { useStore } from "zustand";
-import { createStoredValue } from "../../../app/browser/index.ts";
-import type { AppState } from "../../../app/store/index.ts";
-import { useAppStore } from "../../../app/ui/page/index.ts";
+import { createStoredValue } from "../../../workbench/app/browser/index.ts";
+import type { AppState } from "../../../workbench/app/store/index.ts";
+import { useAppStore } from "../../../workbench/app/ui/page/index.ts";
 import {
   CAPTION_LIMITS,
   type Microseconds,

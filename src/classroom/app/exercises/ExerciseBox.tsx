@@ -10,12 +10,12 @@ import {
   withWholeOpening,
 } from "../../core/exercises/index.ts";
 import { type Microseconds, decodeRun } from "../../core/simulation/index.ts";
-import { setHash } from "../../../app/browser/index.ts";
-import { withRun } from "../../../app/browser/links.ts";
-import { Button, IconButton } from "../../../app/ui/controls/index.ts";
-import { CopyButton } from "../../../app/ui/CopyButton.tsx";
-import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
-import type { SourceName } from "../../../app/store/index.ts";
+import { setHash } from "../../../workbench/app/browser/index.ts";
+import { withRun } from "../../../workbench/app/browser/links.ts";
+import { Button, IconButton } from "../../../workbench/app/ui/controls/index.ts";
+import { CopyButton } from "../../../workbench/app/ui/CopyButton.tsx";
+import { usePage, useAppStore } from "../../../workbench/app/ui/page/index.ts";
+import type { SourceName } from "../../../workbench/app/store/index.ts";
 import { exerciseText } from "./exercises.text.ts";
 import { keepSolution, markSolved, useSolutions, useSolvedExercises } from "./solved-exercises.ts";
 import "./exercises.css";

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { useStore } from "zustand";
 import { EXERCISES } from "../../core/exercises/index.ts";
-import { createStoredValue } from "../../../app/browser/index.ts";
+import { createStoredValue } from "../../../workbench/app/browser/index.ts";
 
 const solvedExercises = createStoredValue("exercises", { parse: parseSolved });
 

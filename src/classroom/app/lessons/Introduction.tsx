@@ -1,16 +1,16 @@
 /** Explains the purpose of Raft in one minute: for newcomers, before the first lesson. */
 import { useState } from "react";
-import { LESSON_KEYS } from "../../../app/keys/keys.ts";
-import type { Point } from "../../../core/base/index.ts";
-import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
-import { Button } from "../../../app/ui/controls/index.ts";
-import { useActions, useStepKeys } from "../../../app/ui/page/index.ts";
+import { LESSON_KEYS } from "../../../workbench/app/keys/keys.ts";
+import type { Point } from "../../../viewer/core/base/index.ts";
+import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
+import { Button } from "../../../workbench/app/ui/controls/index.ts";
+import { useActions, useStepKeys } from "../../../workbench/app/ui/page/index.ts";
 import { lessonText } from "./lessons.text.ts";
 import { INTRODUCTION, STEPS, placeInLecture } from "./lesson-plans.ts";
 import { LessonBar } from "./page/ClassroomBar.tsx";
 import { RichText } from "./page/RichText.tsx";
 import type { ProjectorView } from "./page/use-projector.ts";
-import { ServerShape } from "../../../app/ui/log-grid/index.ts";
+import { ServerShape } from "../../../workbench/app/ui/log-grid/index.ts";
 import { pictureText } from "../picture/picture.text.ts";
 
 const text = lessonText.introduction;

@@ -1,6 +1,6 @@
 /** The sentence about what just happened in a test, and the list of earlier events. */
 import { useState } from "react";
-import type { Instant } from "../../../core/base/index.ts";
+import type { Instant } from "../../../viewer/core/base/index.ts";
 import {
   type NodeNews,
   type TestRun,
@@ -8,8 +8,8 @@ import {
   countUntil,
   lastUntil,
 } from "../../core/own-raft/index.ts";
-import { Button } from "../../../app/ui/controls/index.ts";
-import { useActions } from "../../../app/ui/page/index.ts";
+import { Button } from "../../../workbench/app/ui/controls/index.ts";
+import { useActions } from "../../../workbench/app/ui/page/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
 import { namesIn, ownRaftText as text, newsSentence, messageSentence } from "./own-raft.text.ts";
 

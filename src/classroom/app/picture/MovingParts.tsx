@@ -4,16 +4,16 @@
  * animation would keep the browser busy even while nothing is in flight.
  */
 import { type MouseEvent, useLayoutEffect, useRef } from "react";
-import { type Instant, type Point, clamp, distance } from "../../../core/base/index.ts";
+import { type Instant, type Point, clamp, distance } from "../../../viewer/core/base/index.ts";
 import {
   cssColor,
   kindStyle,
   packetPath,
   timerRing,
   voteRing,
-} from "../../../core/picture/theme/index.ts";
-import { VoteMark } from "../../../app/ui/controls/index.ts";
-import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
+} from "../../../viewer/core/picture/theme/index.ts";
+import { VoteMark } from "../../../workbench/app/ui/controls/index.ts";
+import { usePage, useAppStore } from "../../../workbench/app/ui/page/index.ts";
 import { simulationOf, reaches } from "../simulation-view.ts";
 import { LostMessage, arrowBetween, arrowPath, wayToCrashed } from "./Lines.tsx";
 import type { RingProps } from "./RingDrawing.tsx";

@@ -1,6 +1,6 @@
 /** A server's label in the ring: its value on its shape; name, role and term beside it. */
 import { type ReactNode, useContext } from "react";
-import { termClass } from "../../../app/ui/term-class.ts";
+import { termClass } from "../../../workbench/app/ui/term-class.ts";
 import { ServerName } from "./ServerName.tsx";
 import { StoredValue } from "./StoredValue.tsx";
 import { type RingLayout, em } from "./ring-layout.ts";

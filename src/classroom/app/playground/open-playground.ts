@@ -16,8 +16,8 @@ import {
   milliseconds,
   runUntil,
 } from "../../core/simulation/index.ts";
-import { forgetOperatorView, readAddress } from "../../../app/browser/index.ts";
-import type { PlaygroundStart } from "../../../app/store/index.ts";
+import { forgetOperatorView, readAddress } from "../../../workbench/app/browser/index.ts";
+import type { PlaygroundStart } from "../../../workbench/app/store/index.ts";
 import { type SimulationHost, showSimulation, simulatedTimeOf } from "../simulation/index.ts";
 import { isSameRun } from "./is-same-run.ts";
 import { continueStep, startPlayground } from "./playground-state.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { instant, requireValue } from "../../../core/base/index.ts";
+import { instant, requireValue } from "../../../viewer/core/base/index.ts";
 import { decodeRun, encodeRun, seconds } from "../../core/simulation/index.ts";
 import { SETUP, opened } from "../../../../tests/support/app/simulation-opened-fixture.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../core/base/index.ts";
+import { instant } from "../../../viewer/core/base/index.ts";
 import { type TimedAction, encodeRun, milliseconds, setupOf } from "../../core/simulation/index.ts";
 import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
 import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../core/base/index.ts";
+import { instant } from "../../../viewer/core/base/index.ts";
 import { opened } from "../../../../tests/support/app/simulation-opened-fixture.ts";
 
 describe("the past of a simulation", () => {

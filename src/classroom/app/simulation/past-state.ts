@@ -3,7 +3,7 @@
  * meanwhile, the next request is for the latest instant.
  */
 import type { Microseconds } from "../../core/simulation/index.ts";
-import type { PastView } from "../../../app/store/index.ts";
+import type { PastView } from "../../../workbench/app/store/index.ts";
 import type { TimedExplanation } from "../simulation-view.ts";
 import type { EngineStatus } from "./engine-protocol.ts";
 import { simulatedTimeOf } from "./simulation-time.ts";

@@ -1,12 +1,12 @@
 /** A simulated cluster that starts like a live one: with its nodes, names and leader. */
-import { compareNames } from "../../../core/base/index.ts";
+import { compareNames } from "../../../viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
   isLeading,
   nameOf,
   isLearner,
-} from "../../../core/stream/cluster/index.ts";
+} from "../../../viewer/core/cluster/index.ts";
 import {
   MAX_NODES,
   MAX_VOTERS,

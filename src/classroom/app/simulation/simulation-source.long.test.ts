@@ -1,9 +1,9 @@
 import { describe, expect, it, test } from "vitest";
-import { instant } from "../../../core/base/index.ts";
+import { instant } from "../../../viewer/core/base/index.ts";
 import { createTrace, decodeRun, replay } from "../../core/simulation/index.ts";
 import { CONTRACT, type SourceFixture } from "../../../../tests/support/app/source-contract.ts";
 import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import type { JobEvent, RunRecording } from "../../../app/store/index.ts";
+import type { JobEvent, RunRecording } from "../../../workbench/app/store/index.ts";
 import type { HuntProgress, HuntResult } from "../simulation-view.ts";
 import { fakeJob } from "../../../../tests/support/app/fake-job.ts";
 import { fakePort } from "../../../../tests/support/app/fake-port.ts";

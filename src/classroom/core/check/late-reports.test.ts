@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ORIGIN_FRAME } from "../../../core/stream/protocol/index.ts";
+import { ORIGIN_FRAME } from "../../../viewer/core/protocol/index.ts";
 import {
   type At,
   checkText,

@@ -9,7 +9,7 @@ import {
   update,
 } from "../../../../tests/support/core/check-fixture.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
-import { encode } from "../../../core/stream/protocol/index.ts";
+import { encode } from "../../../viewer/core/protocol/index.ts";
 
 describe("the number of leaders", () => {
   const leadersIn = (...frames: readonly At[]): number => checked(...frames).leaders;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { requireValue } from "../../../core/base/index.ts";
-import { commitSentence } from "../../../core/stream/replicated-log/index.ts";
+import { requireValue } from "../../../viewer/core/base/index.ts";
+import { commitSentence } from "../../../workbench/core/stream/replicated-log/index.ts";
 import { checkSetup, decodeRun, encodeRun, hostOf, replay } from "../simulation/index.ts";
 import { LESSONS } from "./catalogue.ts";
 import { reachedTerm, termsOf } from "./condition.ts";

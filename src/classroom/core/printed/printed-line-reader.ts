@@ -3,7 +3,7 @@
  * process of a cluster writes it when it starts, and so does each test of a suite: a new cluster
  * begins only if the line names a test, if the names differ, or if the terms begin again.
  */
-import { RaftFields } from "../../../core/stream/protocol/index.ts";
+import { RaftFields } from "../../../viewer/core/protocol/index.ts";
 import { PrintedCluster } from "./printed-cluster.ts";
 import { type PrintedLine, readLine } from "./printed-line.ts";
 

@@ -2,7 +2,7 @@
  * Sums up all Raft groups for the header and the timeline, instead of showing one group's leader.
  */
 import { describeGroupsStatus } from "../../core/answer/index.ts";
-import { displayText, memoizeWeak } from "../../../core/base/index.ts";
+import { displayText, memoizeWeak } from "../../../viewer/core/base/index.ts";
 import {
   type AllGroups,
   type GroupTally,
@@ -11,8 +11,8 @@ import {
   assessAllGroups,
   tallyAfter,
 } from "../../core/logs/index.ts";
-import { causesFirst } from "../../../core/stream/analysis/index.ts";
-import type { GroupsOverview } from "../../../app/store/session-logs.ts";
+import { causesFirst } from "../../../workbench/core/stream/analysis/index.ts";
+import type { GroupsOverview } from "../../../workbench/app/store/session-logs.ts";
 import { instantIn, timeIn } from "../log-times.ts";
 import { timelineGroupsOf } from "./timeline-groups.ts";
 

@@ -1,7 +1,7 @@
 /** Reads logs and their history, and keeps the texts that mention Raft, to show their lines. */
 import { type Unexplained, reportOfLogs, answerOf, warningsOf } from "../../core/answer/index.ts";
-import { displayText } from "../../../core/base/index.ts";
-import { InputError, type InputText, type LogTexts } from "../../../core/inputs/index.ts";
+import { displayText } from "../../../viewer/core/base/index.ts";
+import { InputError, type InputText, type LogTexts } from "../../../workbench/core/inputs/index.ts";
 import {
   type ReadLogs,
   type ReadOptions,
@@ -14,7 +14,7 @@ import {
   wholeHistoryOf,
 } from "../../core/logs/index.ts";
 import type { HistoryChoice, ReadHistory } from "../opened-logs.ts";
-import type { OpenedFile } from "../../../app/store/index.ts";
+import type { OpenedFile } from "../../../workbench/app/store/index.ts";
 
 /** A history that can be played. */
 export interface PlayableHistory extends ReadHistory {

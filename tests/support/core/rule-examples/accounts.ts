@@ -3,16 +3,16 @@ import type {
   Incident,
   LeaderLoss,
   Leadership,
-} from "../../../../src/core/history/detect/incidents/index.ts";
+} from "../../../../src/workbench/core/history/detect/incidents/index.ts";
 import {
   type Account,
   type AccountSources,
   accountOf,
-} from "../../../../src/core/history/explain/account.ts";
-import { HistoryBuilder } from "../../../../src/core/history/detect/tracks/history-builder.ts";
-import { lossRule } from "../../../../src/core/history/explain/index.ts";
-import { EMPTY_CLUSTER, apply, openDraft } from "../../../../src/core/stream/cluster/index.ts";
-import type { Rules } from "../../../../src/core/history/explain/rules/table.ts";
+} from "../../../../src/workbench/core/history/explain/account.ts";
+import { HistoryBuilder } from "../../../../src/workbench/core/history/detect/tracks/history-builder.ts";
+import { lossRule } from "../../../../src/workbench/core/history/explain/index.ts";
+import { EMPTY_CLUSTER, apply, openDraft } from "../../../../src/viewer/core/cluster/index.ts";
+import type { Rules } from "../../../../src/workbench/core/history/explain/rules/table.ts";
 import {
   type Example,
   type Examples,

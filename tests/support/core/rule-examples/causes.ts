@@ -2,8 +2,8 @@
 import {
   type Incident,
   electionIncident,
-} from "../../../../src/core/history/detect/incidents/index.ts";
-import { explainingIncident } from "../../../../src/core/history/explain/causes.ts";
+} from "../../../../src/workbench/core/history/detect/incidents/index.ts";
+import { explainingIncident } from "../../../../src/workbench/core/history/explain/causes.ts";
 import {
   type Example,
   type Examples,

@@ -8,7 +8,7 @@ import {
   isCut,
   parseCommand,
 } from "../../../../src/classroom/core/simulation/index.ts";
-import type { ClientRequest, RequestObstacle } from "../../../../src/core/stream/protocol/index.ts";
+import type { ClientRequest, RequestObstacle } from "../../../../src/viewer/core/protocol/index.ts";
 
 export type Asked = Pick<ClientRequest, "kind" | "value" | "retryOf"> & { readonly node: NodeId };
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { writeReplayOf } from "../../../../src/app/slow-motion/writes.ts";
-import { cutsInSlowMotion } from "../../../../src/app/store/replay-cuts.ts";
+import { writeReplayOf } from "../../../../src/workbench/app/slow-motion/writes.ts";
+import { cutsInSlowMotion } from "../../../../src/workbench/app/store/replay-cuts.ts";
 import { drawLecture } from "./lecture.ts";
 import { play } from "./play.ts";
 import { ViewedPage } from "./surfaces.ts";

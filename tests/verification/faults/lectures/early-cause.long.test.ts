@@ -1,8 +1,8 @@
 /** In the demo, messages are slow, so a leader may learn of a higher term seconds after its campaign. */
 import { expect, test } from "vitest";
 import { demoSetup } from "../../../../server/classroom/simulation/cluster-setup.ts";
-import { sessionElections } from "../../../../src/app/slow-motion/index.ts";
-import { numberedIn } from "../../../../src/app/slow-motion/step-links.ts";
+import { sessionElections } from "../../../../src/workbench/app/slow-motion/index.ts";
+import { numberedIn } from "../../../../src/workbench/app/slow-motion/step-links.ts";
 import {
   type FactListener,
   advance,
@@ -11,7 +11,7 @@ import {
   milliseconds,
   worldAfter,
 } from "../../../../src/classroom/core/simulation/index.ts";
-import { LATE_REPORT_MS } from "../../../../src/core/stream/protocol/index.ts";
+import { LATE_REPORT_MS } from "../../../../src/viewer/core/protocol/index.ts";
 import type { Line } from "../../laws/stream.ts";
 import { demoReporter } from "./sources.ts";
 import { ViewedPage } from "./surfaces.ts";

@@ -1,12 +1,18 @@
 /** Holds the sentence about a write, and the cards of lost writes, against each entry's true story. */
-import { lostWriteCards } from "../../../../src/app/incidents/cards/lost-write-cards.ts";
-import { findLastWrite, findUncommittedWrite } from "../../../../src/app/slow-motion/index.ts";
-import type { Session } from "../../../../src/app/store/index.ts";
-import { toldSplitAt } from "../../../../src/app/store/replay-cuts.ts";
-import { replicatedLogOf } from "../../../../src/app/store/replicated-log.ts";
-import { instant } from "../../../../src/core/base/index.ts";
-import { type EntryId, commitMs } from "../../../../src/core/stream/replicated-log/index.ts";
-import { splitLeaders } from "../../../../src/core/stream/splits/index.ts";
+import { lostWriteCards } from "../../../../src/workbench/app/incidents/cards/lost-write-cards.ts";
+import {
+  findLastWrite,
+  findUncommittedWrite,
+} from "../../../../src/workbench/app/slow-motion/index.ts";
+import type { Session } from "../../../../src/workbench/app/store/index.ts";
+import { toldSplitAt } from "../../../../src/workbench/app/store/replay-cuts.ts";
+import { replicatedLogOf } from "../../../../src/workbench/app/store/replicated-log.ts";
+import { instant } from "../../../../src/viewer/core/base/index.ts";
+import {
+  type EntryId,
+  commitMs,
+} from "../../../../src/workbench/core/stream/replicated-log/index.ts";
+import { splitLeaders } from "../../../../src/workbench/core/stream/splits/index.ts";
 import type { WriteTruth } from "../../truth/judge-write-steps.ts";
 import { STEP_MS } from "../simulated-cluster.ts";
 import { WARM_UP_MS } from "../views/trace.ts";

@@ -4,8 +4,8 @@ import {
   ClusterReporter,
   type FactListener,
 } from "../../../../src/classroom/core/simulation/index.ts";
-import { entryOf } from "../../../../src/core/base/index.ts";
-import type { Message } from "../../../../src/core/stream/protocol/index.ts";
+import { entryOf } from "../../../../src/viewer/core/base/index.ts";
+import type { Message } from "../../../../src/viewer/core/protocol/index.ts";
 import { merged } from "../../laws/merge.ts";
 import { type Line, type Stream, startingAt } from "../../laws/stream.ts";
 import { MEMBERS } from "../director.ts";

@@ -1,7 +1,7 @@
 /** Holds the stops at which a projector's picture waits against the truth of simulated lectures. */
 import { expect, test } from "vitest";
-import { type Stop, StopFinder } from "../../../../src/app/clicker/stops.ts";
-import { instant } from "../../../../src/core/base/index.ts";
+import { type Stop, StopFinder } from "../../../../src/workbench/app/clicker/stops.ts";
+import { instant } from "../../../../src/viewer/core/base/index.ts";
 import { type Lecture, drawLecture, drawPlainLecture } from "./lecture.ts";
 import { play } from "./play.ts";
 import { ViewedPage } from "./surfaces.ts";

@@ -2,14 +2,18 @@
 import { type ReactNode, useState } from "react";
 import * as v from "valibot";
 import { useStore } from "zustand";
-import { instant } from "../../../../core/base/index.ts";
+import { instant } from "../../../../viewer/core/base/index.ts";
 import { LESSONS } from "../../../core/lessons/index.ts";
 import { decodeRun, inMilliseconds } from "../../../core/simulation/index.ts";
-import { createStoredValue } from "../../../../app/browser/index.ts";
-import { type LectureItem, addressOfLecture, runInLink } from "../../../../app/browser/links.ts";
-import { Button } from "../../../../app/ui/controls/index.ts";
-import { CopyButton } from "../../../../app/ui/CopyButton.tsx";
-import { usePage } from "../../../../app/ui/page/index.ts";
+import { createStoredValue } from "../../../../workbench/app/browser/index.ts";
+import {
+  type LectureItem,
+  addressOfLecture,
+  runInLink,
+} from "../../../../workbench/app/browser/links.ts";
+import { Button } from "../../../../workbench/app/ui/controls/index.ts";
+import { CopyButton } from "../../../../workbench/app/ui/CopyButton.tsx";
+import { usePage } from "../../../../workbench/app/ui/page/index.ts";
 import {
   LocalLinkWarning,
   SaveClassroom,

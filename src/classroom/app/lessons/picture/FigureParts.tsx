@@ -6,10 +6,10 @@ import type { LessonEntry, LessonPlan } from "../../../core/lessons/index.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";
 import { lessonText } from "../lessons.text.ts";
-import { useActions } from "../../../../app/ui/page/index.ts";
-import { Button } from "../../../../app/ui/controls/index.ts";
+import { useActions } from "../../../../workbench/app/ui/page/index.ts";
+import { Button } from "../../../../workbench/app/ui/controls/index.ts";
 import { figurePartOf } from "../lesson-plans.ts";
-import { termClass } from "../../../../app/ui/term-class.ts";
+import { termClass } from "../../../../workbench/app/ui/term-class.ts";
 import { logRows, statusOfServer } from "../../picture/index.ts";
 
 export function FigureParts(props: {

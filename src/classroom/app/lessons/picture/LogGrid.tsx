@@ -3,7 +3,7 @@ import type { CSSProperties } from "react";
 import type { LessonEntry, PlannedStep } from "../../../core/lessons/index.ts";
 import { SHOWN_KEY, type SimulatedNode, type SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
-import { termClass } from "../../../../app/ui/term-class.ts";
+import { termClass } from "../../../../workbench/app/ui/term-class.ts";
 import {
   type AskedFrame,
   LogRows,

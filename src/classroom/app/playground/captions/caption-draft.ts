@@ -1,5 +1,5 @@
 /** What is typed into the caption editor, and the caption that it stands for. */
-import { type Result, fail, ok } from "../../../../core/base/index.ts";
+import { type Result, fail, ok } from "../../../../viewer/core/base/index.ts";
 import {
   CAPTION_LIMITS,
   type Caption,

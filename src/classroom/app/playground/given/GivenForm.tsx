@@ -7,8 +7,8 @@ import {
   readLogTable,
   writeLogTable,
 } from "../../../core/simulation/index.ts";
-import { Button } from "../../../../app/ui/controls/index.ts";
-import { useActions } from "../../../../app/ui/page/index.ts";
+import { Button } from "../../../../workbench/app/ui/controls/index.ts";
+import { useActions } from "../../../../workbench/app/ui/page/index.ts";
 import { closeSide, setTypedLogs, usePlayground, useStateBy } from "../playground-state.ts";
 import { namedLogsOf } from "./given-answers.ts";
 import { givenText as text } from "./given.text.ts";

@@ -1,7 +1,7 @@
 /**
  * Words the answers about logs that the user has typed in: who can win, and which entries are safe.
  */
-import { listOf, plural } from "../../../../core/base/index.ts";
+import { listOf, plural } from "../../../../viewer/core/base/index.ts";
 import {
   type CandidacyOutcome,
   type EntryFate,

@@ -1,5 +1,5 @@
 /** The words for given logs and held election timers. */
-import { countOf, listOf } from "../../../../core/base/index.ts";
+import { countOf, listOf } from "../../../../viewer/core/base/index.ts";
 import { GIVEN_LIMITS, MAX_VOTERS, nameInSentence } from "../../../core/simulation/index.ts";
 
 export const givenText = {

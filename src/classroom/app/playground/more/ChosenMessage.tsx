@@ -1,10 +1,10 @@
 /** A message in flight: its fields, and buttons to drop or delay it. */
 import { useEffect, useRef, useState } from "react";
-import { since } from "../../../../core/base/index.ts";
+import { since } from "../../../../viewer/core/base/index.ts";
 import { inMilliseconds } from "../../../core/simulation/index.ts";
-import { STEPPER } from "../../../../app/browser/index.ts";
-import { Button, IconButton, Select } from "../../../../app/ui/controls/index.ts";
-import { formatInstant, usePage } from "../../../../app/ui/page/index.ts";
+import { STEPPER } from "../../../../workbench/app/browser/index.ts";
+import { Button, IconButton, Select } from "../../../../workbench/app/ui/controls/index.ts";
+import { formatInstant, usePage } from "../../../../workbench/app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import type { SimulatedMessage } from "../../simulation-view.ts";
 import { messageText as text } from "../../simulation.text.ts";

@@ -7,8 +7,8 @@ import {
   checkSetup,
   setupOf,
 } from "../../../core/simulation/index.ts";
-import { Select } from "../../../../app/ui/controls/index.ts";
-import { useAppStore } from "../../../../app/ui/page/index.ts";
+import { Select } from "../../../../workbench/app/ui/controls/index.ts";
+import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { clusterText as text, runText } from "../../simulation.text.ts";
 import { TimeoutForm } from "./TimeoutForm.tsx";

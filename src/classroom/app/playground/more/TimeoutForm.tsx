@@ -1,5 +1,5 @@
 /** The form under More that changes the election timeout. */
-import { fail } from "../../../../core/base/index.ts";
+import { fail } from "../../../../viewer/core/base/index.ts";
 import { checkSetup, inMilliseconds, milliseconds } from "../../../core/simulation/index.ts";
 import { CheckedForm } from "./Choices.tsx";
 import type { OpenSimulation } from "../use-simulation.ts";

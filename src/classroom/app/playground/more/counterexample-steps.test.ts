@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { requireValue } from "../../../../core/base/index.ts";
+import { requireValue } from "../../../../viewer/core/base/index.ts";
 import { FAULTS } from "../../../core/raft/index.ts";
 import { replay, violationIn } from "../../../core/simulation/index.ts";
 import { HUNT_LIMITS, huntViolation } from "../../simulation/engine/jobs.ts";

@@ -1,7 +1,7 @@
 /** The decision that the panel of rules shows, and the moves to the one before and after it. */
 import { create } from "zustand";
-import type { AppState, AppStore } from "../../../../app/store/index.ts";
-import type { PageContextValue } from "../../../../app/ui/page/index.ts";
+import type { AppState, AppStore } from "../../../../workbench/app/store/index.ts";
+import type { PageContextValue } from "../../../../workbench/app/ui/page/index.ts";
 import type { Microseconds } from "../../../core/simulation/index.ts";
 import {
   type DecisionPlace,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../../core/base/index.ts";
+import { instant } from "../../../../viewer/core/base/index.ts";
 import {
   type Action,
   type Run,

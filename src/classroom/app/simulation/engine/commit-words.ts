@@ -1,6 +1,6 @@
 /** Says why a leader committed entries, with the same wording as the replay of a write. */
-import { inWords, plural } from "../../../../core/base/index.ts";
-import { commitSentence } from "../../../../core/stream/replicated-log/index.ts";
+import { inWords, plural } from "../../../../viewer/core/base/index.ts";
+import { commitSentence } from "../../../../workbench/core/stream/replicated-log/index.ts";
 import {
   type Membership,
   type NodeId,

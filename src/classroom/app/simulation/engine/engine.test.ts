@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../../../core/base/index.ts";
-import { decode } from "../../../../core/stream/protocol/index.ts";
+import { requireValue } from "../../../../viewer/core/base/index.ts";
+import { decode } from "../../../../viewer/core/protocol/index.ts";
 import { FAULTS } from "../../../core/raft/index.ts";
 import {
   type Run,

@@ -9,7 +9,7 @@ import {
   simplifyRun,
   violationIn,
 } from "../../../core/simulation/index.ts";
-import type { JobEvent } from "../../../../app/store/index.ts";
+import type { JobEvent } from "../../../../workbench/app/store/index.ts";
 import type { HuntProgress, HuntResult, RunHash } from "../../simulation-view.ts";
 import type { Job } from "../engine-protocol.ts";
 import { instantOf } from "../simulation-time.ts";

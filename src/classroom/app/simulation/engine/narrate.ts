@@ -2,7 +2,7 @@
  * Turns the simulator's facts into sentences on what happened and why. They use the past tense, so
  * that they stay true as the run goes on.
  */
-import { inWords, listOf, plural } from "../../../../core/base/index.ts";
+import { inWords, listOf, plural } from "../../../../viewer/core/base/index.ts";
 import {
   NOBODY,
   type NodeId,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { EMPTY_CLUSTER, leadersOf, nameOf, reduce } from "../../../../core/stream/cluster/index.ts";
-import { decode } from "../../../../core/stream/protocol/index.ts";
+import { EMPTY_CLUSTER, leadersOf, nameOf, reduce } from "../../../../viewer/core/cluster/index.ts";
+import { decode } from "../../../../viewer/core/protocol/index.ts";
 import { type Run, leaderOf, replay, seconds, setupOf } from "../../../core/simulation/index.ts";
 import { autopilotFor } from "../../../core/simulation/inputs/setup.ts";
-import type { RunRecording } from "../../../../app/store/index.ts";
+import type { RunRecording } from "../../../../workbench/app/store/index.ts";
 import { FILE_LIMITS, recordRun } from "./recorded-run.ts";
 import {
   type Recording,

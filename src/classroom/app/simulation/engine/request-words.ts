@@ -1,5 +1,5 @@
 /** Tells what the user's client asked, what it was told, and what became of its write. */
-import { requestSentence } from "../../../../core/stream/clients/index.ts";
+import { requestSentence } from "../../../../viewer/core/clients/index.ts";
 import type { SimulationSetup, WorldFact } from "../../../core/simulation/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 

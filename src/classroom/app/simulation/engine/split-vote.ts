@@ -2,7 +2,7 @@
  * Recognises the moment after which no candidate of a term can win. A candidate asks only once, so
  * it can still get only the votes for which its request is on the way.
  */
-import { inWords } from "../../../../core/base/index.ts";
+import { inWords } from "../../../../viewer/core/base/index.ts";
 import {
   NOBODY,
   type NodeId,

@@ -1,7 +1,10 @@
 /** Checks that a leader commits an entry once a majority has it: not before, and not much later. */
 import type { Conventions } from "../../conventions/index.ts";
-import { type Instant, since, entryOf } from "../../../../core/base/index.ts";
-import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
+import { type Instant, since, entryOf } from "../../../../viewer/core/base/index.ts";
+import type {
+  MessageEvidence,
+  OnViolation,
+} from "../../../../workbench/core/history/detect/violation.ts";
 import { type Call, type Sent } from "../evidence/calls.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 

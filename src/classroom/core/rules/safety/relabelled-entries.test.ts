@@ -1,7 +1,7 @@
 /** Entries whose terms differ in pfsd are judged by their ids. */
 import { expect, it } from "vitest";
-import { instant } from "../../../../core/base/index.ts";
-import type { Message } from "../../../../core/stream/protocol/index.ts";
+import { instant } from "../../../../viewer/core/base/index.ts";
+import type { Message } from "../../../../viewer/core/protocol/index.ts";
 import { RaftRules } from "../raft-rules.ts";
 import { originOf } from "../../../../../tests/support/core/origins.ts";
 

@@ -10,8 +10,11 @@ import {
   type NodeReport,
   parseNodeState,
   positionOf,
-} from "../../../../core/stream/protocol/index.ts";
-import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
+} from "../../../../viewer/core/protocol/index.ts";
+import type {
+  MessageEvidence,
+  OnViolation,
+} from "../../../../workbench/core/history/detect/violation.ts";
 import type { Sent } from "../evidence/calls.ts";
 import { CommitRules } from "./commit-rules.ts";
 import { LogRules } from "./log-rules.ts";

@@ -4,7 +4,7 @@ import {
   type Message,
   decode,
   encode,
-} from "../../../../core/stream/protocol/index.ts";
+} from "../../../../viewer/core/protocol/index.ts";
 import {
   type Action,
   type ReporterOptions,

@@ -1,16 +1,16 @@
 /** The problems of a recording: those that its source reports, and those that we find. */
-import { listOf, plural } from "../../../../core/base/index.ts";
-import { safeStep } from "../../../../core/problems/index.ts";
-import { problemSetupOf, streamProblems } from "../../../../core/history/intake/index.ts";
-import { isSettled } from "../../../../core/history/detect/incidents/index.ts";
-import { isMemberCode } from "../../../../core/history/detect/tracks/index.ts";
-import { isLearner } from "../../../../core/stream/cluster/index.ts";
+import { listOf, plural } from "../../../../viewer/core/base/index.ts";
+import { safeStep } from "../../../../workbench/core/problems/index.ts";
+import { problemSetupOf, streamProblems } from "../../../../workbench/core/history/intake/index.ts";
+import { isSettled } from "../../../../workbench/core/history/detect/incidents/index.ts";
+import { isMemberCode } from "../../../../workbench/core/history/detect/tracks/index.ts";
+import { isLearner } from "../../../../viewer/core/cluster/index.ts";
 import {
   type Problem,
   lastsAt,
   originTraits,
   repeats,
-} from "../../../../core/stream/protocol/index.ts";
+} from "../../../../viewer/core/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import { leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";

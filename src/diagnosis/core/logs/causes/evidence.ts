@@ -1,10 +1,10 @@
 /** Picks the lines to show for a problem. */
-import { groupBy } from "../../../../core/base/index.ts";
+import { groupBy } from "../../../../viewer/core/base/index.ts";
 import {
   type Evidence,
   type Explanation,
   ownLine,
-} from "../../../../core/stream/protocol/index.ts";
+} from "../../../../viewer/core/protocol/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import type { LogHistory, TimedSign } from "../history/log-history.ts";
 import { countIn } from "../history/links.ts";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { instant } from "../../../../core/base/index.ts";
-import { EMPTY_CLUSTER, apply, openDraft } from "../../../../core/stream/cluster/index.ts";
-import { decode, readExplanation } from "../../../../core/stream/protocol/index.ts";
+import { instant } from "../../../../viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, apply, openDraft } from "../../../../viewer/core/cluster/index.ts";
+import { decode, readExplanation } from "../../../../viewer/core/protocol/index.ts";
 import { LogReader, type ReadLogs, historyOf, recordingText } from "../index.ts";
 import { explanationsOf } from "./explanations.ts";
 import { messagesOf } from "./to-recording.ts";

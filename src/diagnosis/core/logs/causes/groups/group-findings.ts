@@ -3,8 +3,8 @@ import {
   type ProblemFinding,
   changeBy,
   type GroupNoun,
-} from "../../../../../core/problems/index.ts";
-import type { Evidence } from "../../../../../core/stream/protocol/index.ts";
+} from "../../../../../workbench/core/problems/index.ts";
+import type { Evidence } from "../../../../../viewer/core/protocol/index.ts";
 import { unlessOngoing, type Lookup } from "../../history/lookup.ts";
 import { NOTICE_MS, NOTICED_MS, STARTING_MS, RETRY_MS } from "../../read/times.ts";
 import {
@@ -21,7 +21,7 @@ import {
   during,
   formatWholeSeconds,
   listOf,
-} from "../../../../../core/base/index.ts";
+} from "../../../../../viewer/core/base/index.ts";
 import { firstFrom, between } from "../../history/fact-index.ts";
 
 /**

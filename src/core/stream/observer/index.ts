@@ -1,6 +1,0 @@
-export { ElectionTimers } from "./election-timers.ts";
-export { EXPLANATIONS_LIMIT, Explanations } from "./explanations.ts";
-export { Problems, carriedProblems, ongoingAmong } from "./problems.ts";
-export type { ReportedProblem } from "../protocol/index.ts";
-export { Observer, type ConnectionStatus, CATCH_UP_MS } from "./observer.ts";
-export { type NumberedRefusal, NO_COUNTS, type ProtocolCounts } from "./message-counts.ts";

@@ -1,0 +1,245 @@
+/** A node as an observer knows it, which may differ from the truth, with its status and name. */
+import { type Instant, displayText } from "../base/index.ts";
+import {
+  type NodeFlag,
+  type NodeRole,
+  type RaftFacts,
+  NODE_FIELDS,
+  VALUE_LIMIT,
+  type NodeFields,
+  isCampaigning,
+  lacksVote,
+} from "../protocol/index.ts";
+import type { Hearsay, HigherTerm, View } from "./interpreted-message.ts";
+import type { SeenRequest } from "./seen-requests.ts";
+
+/**
+ * The *absence* of a member that normally reports its own state, but is now unreachable or silent.
+ * `absences.ts` decides whether it may still lead.
+ */
+export interface MemberAbsence {
+  readonly since: Instant;
+  /** The node led until `since`. No successor was seen, and none can have been elected unseen. */
+  readonly isLastLeader: boolean;
+  /** The majority has gone on without it, so it doesn't lead. */
+  readonly isLeftBehind: boolean;
+}
+
+export interface ClusterNode extends NodeFields {
+  readonly uuid: string;
+  /**
+   * The node's name as the exporter wrote it. It may be empty or hostile, so display it with
+   * `nameOf`.
+   */
+  readonly commonName: string;
+  /** The name to show if another member has the same one; see `distinct-names.ts`. */
+  readonly distinctName?: string | undefined;
+  readonly addr: string;
+  /** The last reported role. An inactive node still has one. */
+  readonly role: NodeRole | "unknown";
+  /**
+   * The reply with a higher term that deposed this leader. It is kept until the node's status
+   * changes again.
+   */
+  readonly deposedBy?: HigherTerm | undefined;
+  readonly isInactive: boolean;
+  /** Its state has the word `current`: it runs the exporter that we are connected to. */
+  readonly isExporter: boolean;
+  readonly flags: readonly NodeFlag[];
+  /**
+   * The words of its state that are neither roles nor flags. The inspector shows them as remarks.
+   */
+  readonly otherWords: readonly string[];
+  /** Its state claimed several roles at once. */
+  readonly hasSeveralRoles: boolean;
+  /** False for a ghost: a node that appears in events but was never described. */
+  readonly isDescribed: boolean;
+  /** When an event first named a ghost. */
+  readonly namedAt?: Instant | undefined;
+  /**
+   * Set for a ghost that takes part in replication. It counts as a voter whose state is unknown.
+   */
+  readonly isPeer?: true | undefined;
+  /**
+   * Set for a leader that was later reported as `unknown`. It keeps its role until another node
+   * seems to lead.
+   */
+  readonly isDoubted?: true | undefined;
+  /** Its process has just been started, and has shown no role yet. So it has won no election. */
+  readonly hasRestarted?: true | undefined;
+  /** Its exporter has listed it, but has given it no state; see `stateless-peers.ts`. */
+  readonly isStateless?: true | undefined;
+  /** Set for a member without a role that has sent a leader's calls, and so is no blank follower. */
+  readonly actsAsLeader?: true | undefined;
+  /** The node is in a complete member list: a `state` listed it, or it was added after one. */
+  readonly isListed: boolean;
+  /** The node was last reported before the connection was lost, so its state may be out of date. */
+  readonly isStale: boolean;
+  /** When its role or activity last changed while we watched; absent if it never did. */
+  readonly changedAt?: Instant | undefined;
+  /** The role was unknown before `changedAt`, so the node may have taken it earlier. */
+  readonly isFirstSight?: boolean | undefined;
+  /** Set on the node whose own view the stream is, and on all nodes if such views are merged. */
+  readonly view?: View | undefined;
+  /** Set if only another member has reported the end of its leadership. It led until `since`. */
+  readonly hearsay?: { readonly kind: Hearsay; readonly since: Instant } | undefined;
+  /** Only a list speaks of this former leader: it has sent nothing since its demotion, or ever. */
+  readonly isUnheard?: true | undefined;
+  readonly absence?: MemberAbsence | undefined;
+  /** Its number in order of appearance: decides where it is first drawn, and never changes. */
+  readonly order: number;
+  readonly raft?: RaftFacts | undefined;
+  /** The newest requests that clients have made of it. */
+  readonly requests?: readonly SeenRequest[] | undefined;
+}
+
+/**
+ * Copies a node, and gives the copy every field in one order. Nodes that gain their fields one by
+ * one have many hidden classes, which slows down all code that reads them.
+ */
+export function copyNode(node: ClusterNode): {
+  -readonly [Name in keyof Required<ClusterNode>]: ClusterNode[Name];
+} {
+  return {
+    uuid: node.uuid,
+    commonName: node.commonName,
+    distinctName: node.distinctName,
+    addr: node.addr,
+    role: node.role,
+    deposedBy: node.deposedBy,
+    isInactive: node.isInactive,
+    isExporter: node.isExporter,
+    flags: node.flags,
+    otherWords: node.otherWords,
+    hasSeveralRoles: node.hasSeveralRoles,
+    isDescribed: node.isDescribed,
+    namedAt: node.namedAt,
+    isPeer: node.isPeer,
+    isDoubted: node.isDoubted,
+    hasRestarted: node.hasRestarted,
+    isStateless: node.isStateless,
+    actsAsLeader: node.actsAsLeader,
+    isListed: node.isListed,
+    isStale: node.isStale,
+    changedAt: node.changedAt,
+    isFirstSight: node.isFirstSight,
+    view: node.view,
+    hearsay: node.hearsay,
+    isUnheard: node.isUnheard,
+    absence: node.absence,
+    order: node.order,
+    raft: node.raft,
+    requests: node.requests,
+  };
+}
+
+/** The estimated size of a node, excluding its strings. */
+const NODE_BYTES = 250;
+
+/** The estimated size of one entry in `raft.lastEntries`, as a number of characters. */
+const ENTRY_CHARACTERS = 128;
+
+export function bytesOfNode(node: ClusterNode): number {
+  const { uuid, otherWords, raft } = node;
+  let characters = uuid.length + (raft?.votedFor?.length ?? 0);
+  characters += node.distinctName?.length ?? 0;
+  characters += ENTRY_CHARACTERS * (raft?.lastEntries?.length ?? 0);
+  characters += (raft?.stored?.length ?? 0) + 3 * VALUE_LIMIT * (node.requests?.length ?? 0);
+
+  for (const name of NODE_FIELDS) {
+    const value = node[name];
+    if (typeof value === "string") characters += value.length;
+  }
+
+  for (const word of otherWords) characters += word.length;
+  return NODE_BYTES + 2 * characters;
+}
+
+const NAME_LENGTH = 48;
+const UUID_LENGTH = 8;
+
+/** A node's status for people: its role, unless the node is inactive or nobody described it. */
+export type NodeStatus = NodeRole | "inactive" | "unknown" | "ghost";
+
+export function statusOf(node: ClusterNode): NodeStatus {
+  if (!node.isDescribed) return "ghost";
+  if (node.isInactive) return "inactive";
+  return isUnreachable(node) && node.role !== "leader" ? "unknown" : node.role;
+}
+
+export type NamedNode = Pick<ClusterNode, "uuid" | "commonName" | "distinctName">;
+
+/** The node's name, or the beginning of its uuid. Safe to display. */
+export function nameOf(node: NamedNode): string {
+  if (node.distinctName !== undefined) return node.distinctName;
+  return node.commonName.trim() === ""
+    ? displayText(node.uuid, UUID_LENGTH)
+    : displayText(node.commonName, NAME_LENGTH);
+}
+
+/** The node was reported as leader on this connection, and is not inactive. */
+export function isLeading(node: ClusterNode): boolean {
+  return node.role === "leader" && !node.isInactive && !node.isStale;
+}
+
+/** A reply has deposed this leader, and it has yet to report the higher term itself. */
+export function isDeposed({ role, raft, deposedBy }: ClusterNode): boolean {
+  return (
+    role === "follower" && deposedBy !== undefined && (raft?.term ?? Infinity) < deposedBy.term
+  );
+}
+
+/** Only the demos know that a member is frozen, and say so beside `inactive`. */
+export function isFrozen({ isInactive, otherWords }: ClusterNode): boolean {
+  return isInactive && otherWords.some((word) => word === "paused" || word === "frozen");
+}
+
+/** Whether the node is a candidate, or a pre-candidate, which first asks whether it could win. */
+export function isCandidate({ role }: Pick<ClusterNode, "role">): boolean {
+  return isCampaigning(role);
+}
+
+/** The node has no vote: a flag says so, or its role has none. */
+export function isLearner(node: Pick<ClusterNode, "flags"> & { role?: NodeStatus }): boolean {
+  return node.flags.includes("learner") || lacksVote(node.role);
+}
+
+/** The node was last reported as cut off from the others. */
+export function isIsolated(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("isolated");
+}
+
+/** The node is known to run, and to be cut off from the others. */
+export function isCutOff(node: ClusterNode): boolean {
+  return !node.isInactive && !node.isStale && isIsolated(node);
+}
+
+/** The source can't reach the node: whether it is up is not known. */
+export function isUnreachable(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("unreachable");
+}
+
+/** The source lists it as leader, but its messages have stopped. Only printed lines miss others. */
+export function isSilentLeader(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("silent") && !isUnreachable(node);
+}
+
+/** Since when a leader that fell silent has sent nothing. It may be listed as a follower by now. */
+export function silentSince(node: ClusterNode): Instant | undefined {
+  if (isSilentLeader(node)) return node.absence?.since;
+  return node.isUnheard && node.hearsay?.kind === "silent" ? node.hearsay.since : undefined;
+}
+
+/** Whether the source lacks this node's view of which peers it can reach. */
+export function isUnasked(node: Pick<ClusterNode, "flags">): boolean {
+  return isUnreachable(node) || node.flags.includes("unasked");
+}
+
+/** Whether this node's own log is missing from the analysed logs. */
+export function lacksLog(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("no log of its own");
+}
+
+export function saysLeaderless(node: Pick<ClusterNode, "flags">): boolean {
+  return node.flags.includes("leaderless");
+}

@@ -1,0 +1,49 @@
+/** Turns the store's state into what the graph shows of one session, frame by frame. */
+import type { Shown } from "../../../viewer/core/picture/scene/index.ts";
+import { Drawing, shareDrawing } from "../store/drawing.ts";
+import { type AppState, type Session, ongoingProblems } from "../store/index.ts";
+import { drawnMomentOf } from "./moment.ts";
+
+export class SessionPicture {
+  readonly session: Session;
+  readonly #drawing: Drawing;
+  /** The problems that were ongoing in the last frame. */
+  #problems: ReturnType<typeof ongoingProblems> | undefined;
+
+  constructor(session: Session) {
+    this.session = session;
+    this.#drawing = new Drawing(session);
+  }
+
+  /** Returns the drawn moment, or the true one unless the picture may wait for its packets. */
+  show(state: AppState, mayWait: boolean): Shown {
+    if (mayWait) {
+      shareDrawing(this.session, this.#drawing);
+    } else {
+      this.interrupt();
+    }
+
+    const moment = drawnMomentOf(this.session, mayWait ? this.#drawing.read(state) : { state });
+    this.#problems = ongoingProblems(state, moment.at);
+
+    return {
+      ...moment,
+      selected: state.selected,
+      selectedLink: state.demo && !moment.step ? state.selectedLink?.ends : undefined,
+      isDemo: state.demo !== undefined,
+      hiddenKinds: state.hiddenKinds,
+      timers: this.session.timers,
+    };
+  }
+
+  /** Has the next frame show the true moment, and until then the sentence and the log too. */
+  interrupt(): void {
+    this.#drawing.restart();
+    shareDrawing(this.session, undefined);
+  }
+
+  /** Whether the ongoing problems have changed since the last frame. */
+  haveProblemsChanged(state: AppState): boolean {
+    return ongoingProblems(state) !== this.#problems;
+  }
+}

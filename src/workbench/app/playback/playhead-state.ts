@@ -1,0 +1,103 @@
+/** Rebuilds the state that the store had at an earlier instant. */
+import { type Instant, instant } from "../../../viewer/core/base/index.ts";
+import { PastObserver, createPastEventLog } from "../../core/history/playhead/index.ts";
+import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
+import { type Session, type AppState, lastConfirmation } from "../store/index.ts";
+import { describeConnection } from "../ui/status/index.ts";
+
+/** The message rate is averaged over this time. */
+const RATE_MS = 2_000;
+/** The shortest time by which a count is divided. A rate over less time would be mostly noise. */
+const MIN_RATE_MS = 1_000;
+
+type ObservedFields = Pick<
+  AppState,
+  "cluster" | "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause"
+>;
+
+export class PlayheadState {
+  readonly eventLog;
+  readonly #live: Session;
+  readonly #past: PastObserver<SourceStatus>;
+  /** The state `RATE_MS` before the playhead. The difference in messages gives the rate. */
+  readonly #before: PastObserver<SourceStatus>;
+  #at = instant(0);
+
+  constructor(live: Session) {
+    this.#live = live;
+    this.eventLog = createPastEventLog(live.fullEventLog);
+    this.#past = new PastObserver(live.journal);
+    this.#before = new PastObserver(live.journal);
+  }
+
+  /**
+   * The oldest instant that both the event log and the journal still have. A live source begins
+   * with its first state; a recording or a simulation begins where its clock does.
+   */
+  get from(): Instant {
+    const first = this.#live.name.type === "live" ? this.#past.firstNodeAt : this.#past.from;
+    return instant(Math.max(this.#live.fullEventLog.from, first));
+  }
+
+  moveTo(at: Instant): void {
+    this.#at = at;
+    this.eventLog.moveTo(at);
+  }
+
+  get observed(): ObservedFields {
+    const { cluster, status, lastFrameAt, openedAt, lastMessageAt, pace } = this.observer;
+    return { cluster, status, lastFrameAt, openedAt, lastMessageAt, usualPause: pace.usualPause };
+  }
+
+  /** The fields that tables show, updated a few times a second. */
+  get tables(): Pick<AppState, "tableCluster" | "version" | "counts"> {
+    const { cluster, messageCounts } = this.observer;
+    const since = instant(Math.max(this.from, this.#at - RATE_MS));
+    const received = messageCounts.total - this.#before.at(since).messageCounts.total;
+    const rate = (received * 1_000) / Math.max(MIN_RATE_MS, this.#at - since);
+    return {
+      tableCluster: cluster,
+      version: this.eventLog.next,
+      counts: { ...messageCounts.snapshot(this.#at, cluster.nodes.values()), rate },
+    };
+  }
+
+  /** The number of messages that arrived after the instant in view. */
+  get newMessages(): number {
+    return this.#live.journal.observer.messageCounts.total - this.observer.messageCounts.total;
+  }
+
+  /** Describes the connection as it was at the instant in view, as if that instant were live. */
+  connection(state: AppState): ReturnType<typeof describeConnection> {
+    // Pass only the session's name: how far the page lags behind now says nothing about the past.
+    const session = state.session && { name: state.session.name };
+    return describeConnection({ ...state, ...this.observed, session }, this.#at);
+  }
+
+  /** The observer as of the instant in view. The next move changes it, so copy it to keep it. */
+  get observer() {
+    return this.#past.at(this.#at);
+  }
+}
+
+/** The app's state as it was at an instant, without moving the playhead there. */
+export function appStateAt(state: AppState, at: Instant): AppState {
+  const { session } = state;
+  if (session === undefined) return state;
+
+  const past = new PlayheadState(session);
+  past.moveTo(at);
+
+  const then: AppState = {
+    ...state,
+    ...past.observed,
+    ...past.tables,
+    greyed: past.connection(state).isStale,
+    time: undefined,
+    session: { ...session, eventLog: past.eventLog, playheadTime: () => at },
+  };
+
+  const { greyed } = then;
+  const time = state.time && { ...state.time, connection: past.connection(state) };
+  return { ...then, isLastKnown: greyed || lastConfirmation({ ...then, time }, at) !== undefined };
+}

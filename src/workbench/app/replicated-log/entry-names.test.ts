@@ -1,0 +1,96 @@
+/** The names of entries, from a source's fields to the cells and the caption. */
+import { expect, it } from "vitest";
+import { watchLog } from "../../../../tests/support/app/watched-log.ts";
+import { instant } from "../../../viewer/core/base/index.ts";
+import { snapshotOf } from "../../../viewer/core/cluster/index.ts";
+import type { Message, RaftFacts } from "../../../viewer/core/protocol/index.ts";
+import { cellsPicture } from "./cells-picture.ts";
+import { originOf } from "../../../../tests/support/core/origins.ts";
+
+/** a leads term 2. Both logs have one entry, of term 1. */
+function watch(kind = "mine", facts: RaftFacts = {}) {
+  const watched = watchLog();
+  const raft = { term: 2, commitIndex: 1, lastLogIndex: 1, lastLogTerm: 1 };
+  const nodes = [
+    { uuid: "a", state: "leader", raft: { ...raft, ...facts } },
+    { uuid: "b", state: "follower", raft },
+  ];
+  watched.send(0, { type: "state", nodes, origin: originOf(kind) });
+  return watched;
+}
+
+function append(prevLogIndex: number, ...fields: readonly object[]): Message {
+  const entries = fields.map((each) => ({ term: 2, ...each }));
+  const payload = { term: 2, prevLogIndex, prevLogTerm: prevLogIndex > 1 ? 2 : 1, entries };
+  return { type: "event", source: "a", target: "b", details: "append-entries", payload };
+}
+
+function shown({ inbox, history }: ReturnType<typeof watchLog>, at = 1_000) {
+  const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
+  const { rows, caption } = cellsPicture(history.logsAt(instant(at)), context);
+  const names = rows[0]?.cells.flatMap(({ name }) => name ?? []);
+  return { names, caption: `${caption?.lead} ${caption?.rest}` };
+}
+
+it.each<[object, readonly string[]]>([
+  [{ kind: "write", label: "x = 1" }, ["x = 1"]],
+  [{ label: "add c" }, ["add c"]],
+  [{ kind: "members", label: " " }, ["members"]],
+  [{ kind: "other" }, []],
+  [{ kind: 3, label: {} }, []],
+  [{ value: "" }, []],
+  [{ label: "a\u202Eb" }, ["a\uFFFDb"]],
+  [{ label: "x ".repeat(50_000) }, [`${"x ".repeat(32)}…`]],
+])("shows only what the source says: case %#", (entry, names) => {
+  const watched = watch();
+  watched.send(10, append(1, entry));
+  expect(shown(watched).names).toEqual(names);
+});
+
+it("reads the recordings of older simulations", () => {
+  const watched = watch("simulation");
+  watched.send(10, append(1, { value: "" }, { value: "1.1 x=1" }, { change: {} }));
+  expect(shown(watched).names).toEqual(["no-op", "H", "members"]);
+});
+
+it("explains a no-op while it is the newest entry, if it opens its term", () => {
+  const watched = watch();
+  watched.send(10, append(1, { kind: "no-op" }));
+  watched.send(20, append(2, { kind: "no-op" }));
+  expect(shown(watched, 5).names).toEqual([]);
+  expect(shown(watched, 10).caption).toBe("Entry 2 is a’s no-op. A new leader adds one.");
+  expect(shown(watched, 20).caption).toMatch(/^Entry 3 is on one of two/);
+});
+
+it("forgets the names of a past that was rewound", () => {
+  const watched = watch();
+  watched.send(10, append(1, { label: "x = 1" }));
+  expect(shown(watched).names).toEqual(["x = 1"]);
+  watched.inbox.onCut(instant(5));
+  watched.send(5, snapshotOf(watched.inbox.journal.observer.known));
+  watched.send(10, append(1, {}));
+  expect(shown(watched).names).toEqual([]);
+});
+
+it("names entries for a late viewer, and for a recording that begins later still", () => {
+  const lastEntries = [
+    { index: 1, term: 1, label: "x = 1" },
+    { index: 1, term: 2, label: "another entry" },
+  ];
+  const first = watch("mine", { lastEntries });
+  const second = watchLog();
+  second.send(0, snapshotOf(first.inbox.journal.observer.known));
+  expect([first, second].map((each) => shown(each).names)).toEqual([["x = 1"], ["x = 1"]]);
+});
+
+it("keeps a limited number of names, and the newest while an old entry is sent again", () => {
+  const watched = watch();
+  for (let index = 1; index <= 400; index += 1) {
+    watched.send(1, append(index, { label: `${index}` }));
+  }
+  for (let index = 1; index <= 300; index += 1) {
+    watched.send(2, append(index, { label: `${index}` }));
+  }
+  expect(watched.history.logsAt(instant(2)).names?.size).toBeLessThan(256);
+  expect(shown(watched).names?.at(-1)).toBe("400");
+});

@@ -1,0 +1,75 @@
+/** Tells and replays the write requests of a source that reports no log. */
+import { type Instant, firstIndexWhere, instant } from "../../../viewer/core/base/index.ts";
+import { PastObserver } from "../../core/history/playhead/index.ts";
+import type { RequestReplay } from "../../core/history/tell/election-replay/index.ts";
+import {
+  describeBurst,
+  describeExchange,
+  findLastBurst,
+  findRequestsAmong,
+  readExchange,
+  replayRequest,
+} from "../../core/history/tell/request-replay/index.ts";
+import type { Cluster } from "../../../viewer/core/cluster/index.ts";
+import { instantOfRecord } from "../../../viewer/core/event-log/index.ts";
+import type { Session } from "../store/index.ts";
+import { memberNames } from "../ui/session-history.ts";
+import { type LogNews, NEWS_MS } from "./log-news.ts";
+import { linkClock } from "./step-links.ts";
+
+/** How far a link's time may be from its request. Two pages don't receive it at the same instant. */
+const TOLERANCE_MS = 500;
+
+/** The last burst of requests up to `now`, if it is recent. A source with a log has its entries. */
+export function findRecentBurst({ journal, fullEventLog }: Session, now: Instant) {
+  return journal.logTape.hasIndexes ? undefined : findLastBurst(fullEventLog, now - NEWS_MS, now);
+}
+
+/** The sentence about that burst. `cluster` is the one at `now`. */
+export function findLastRequest(
+  session: Session,
+  cluster: Cluster,
+  now: Instant,
+): LogNews | undefined {
+  const burst = findRecentBurst(session, now);
+  if (burst === undefined) return undefined;
+
+  const { at } = burst.last;
+  if (burst.count > 1) return { ...describeBurst(burst), at, isAboutEntry: true };
+
+  const exchange = readExchange(session.fullEventLog, burst.first, cluster, now);
+  if (exchange === undefined) return undefined;
+
+  const words = describeExchange({ ...exchange, cluster, nameOf: memberNames(session, cluster) });
+  return { ...words, at, isAboutEntry: true, ...(exchange.calls.length > 0 && { request: at }) };
+}
+
+/** The replay of the first request that was received at this instant. */
+export function requestReplayOf(session: Session, at: Instant): RequestReplay | undefined {
+  const { journal, fullEventLog: eventLog } = session;
+  const past = new PastObserver(journal);
+  const end = eventLog.seqAt(instant(at + TOLERANCE_MS));
+  const request = [...findRequestsAmong(eventLog, eventLog.seqAt(at), end)].at(-1);
+  if (request?.at !== at || at < past.from) return undefined;
+
+  const { cluster } = past.at(at);
+  const exchange = readExchange(eventLog, request, cluster, session.liveTime());
+  return exchange && replayRequest({ ...exchange, cluster, nameOf: memberNames(session, cluster) });
+}
+
+/** When the request was received that is nearest to a link's `time`. */
+export function findLinkedRequest(session: Session, time: number): Instant | undefined {
+  const { fullEventLog: eventLog } = session;
+  const clock = linkClock(session);
+  const recordFrom = (from: number): number =>
+    firstIndexWhere(
+      eventLog.first,
+      eventLog.next,
+      (record) => clock(instantOfRecord(eventLog, record)) >= from,
+    );
+
+  const [begin, end] = [recordFrom(time - TOLERANCE_MS), recordFrom(time + TOLERANCE_MS)];
+  return [...findRequestsAmong(eventLog, begin, end)]
+    .map(({ at }) => at)
+    .toSorted((a, b) => Math.abs(clock(a) - time) - Math.abs(clock(b) - time) || a - b)[0];
+}

@@ -1,0 +1,58 @@
+/** Replays the writes and the returns of the open source. The page loads this on first use. */
+import type { Instant } from "../../../viewer/core/base/index.ts";
+import { PastObserver } from "../../core/history/playhead/index.ts";
+import type { WriteReplay } from "../../core/history/tell/election-replay/index.ts";
+import { type ReturnReplay, replayReturn } from "../../core/history/tell/return-replay/index.ts";
+import { type WonElection, replayWrite } from "../../core/history/tell/write-replay/index.ts";
+import { requestsOf, serialMarksOf } from "../../../viewer/core/clients/index.ts";
+import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+import { type Session, sessionHistory } from "../store/index.ts";
+import { toldSplitAt } from "../store/replay-cuts.ts";
+import { replicatedLogOf } from "../store/replicated-log.ts";
+import { memberNames } from "../ui/session-history.ts";
+
+export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | undefined {
+  const { cluster } = session.journal.observer;
+  const history = replicatedLogOf(session);
+  const nameOf = memberNames(session, cluster);
+  const elections = wonElections(session);
+
+  return replayWrite(entry, {
+    history,
+    eventLog: session.fullEventLog,
+    cluster,
+    elections,
+    nameOf,
+    splitAt: (then, at) => toldSplitAt(session, then, at),
+    isSkipped: serialMarksOf(requestsOf(cluster), entry).isSkipped === true,
+  });
+}
+
+/** The replay of the return that was completed at this instant. */
+export function returnReplayOf(session: Session, at: Instant): ReturnReplay | undefined {
+  const { journal, fullEventLog: eventLog } = session;
+  const history = replicatedLogOf(session);
+  const past = new PastObserver(journal);
+  const found = history.returnsUntil(at).at(-1);
+  if (found?.at !== at || at < past.from) return undefined;
+
+  const nameOf = memberNames(session, journal.observer.cluster);
+  return replayReturn(found, {
+    history,
+    eventLog,
+    nameOf,
+    clusterAt: (then) => past.at(then).cluster,
+  });
+}
+
+function wonElections(session: Session): readonly WonElection[] {
+  const byTerm = new Map<number, WonElection>();
+  for (const { uuid, term, begin } of sessionHistory(session).leaderships.toSorted(
+    (a, b) => a.begin - b.begin,
+  )) {
+    if (term !== undefined && !byTerm.has(term)) {
+      byTerm.set(term, { winner: uuid, term, at: begin });
+    }
+  }
+  return [...byTerm.values()];
+}

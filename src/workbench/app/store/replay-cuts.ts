@@ -1,0 +1,122 @@
+/** Finds the cuts that a step of slow motion draws: those of the cards, or else of the live graph. */
+import { type Instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
+import type { Cluster } from "../../../viewer/core/cluster/index.ts";
+import type { EventLog } from "../../../viewer/core/event-log/index.ts";
+import { splitAmong, splitDuring } from "../../core/stream/splits/index.ts";
+import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
+import { sessionProblems } from "./problems.ts";
+import type { Session } from "./session.ts";
+import type { SlowMotion } from "./slices/playback.ts";
+
+interface StepCuts {
+  readonly split: Split | undefined;
+  /** The single links that the source had reported as cut. */
+  readonly links: readonly NodePair[];
+}
+
+function lastsAt(at: Instant): (span: { from: number; until?: number | undefined }) => boolean {
+  return ({ from, until = Infinity }) => from <= at && at < until;
+}
+
+/** The split that the cards tell of an instant. `cluster` has the members as they were then. */
+export function toldSplitAt(session: Session, cluster: Cluster, at: Instant): Split | undefined {
+  const { list = [], staged = [] } = sessionProblems(session) ?? {};
+  return splitAmong([...list, ...staged].filter(lastsAt(at)), cluster);
+}
+
+/** The split that the live graph drew at an instant. */
+function seenSplitAt({ findings }: Session, cluster: Cluster, at: Instant): Split | undefined {
+  const seen = findings?.detectors.splits.sightings.seenAt(at);
+  return seen && splitAmong([{ ...seen, confidence: "probable", beganUnseen: true }], cluster);
+}
+
+const splitInMessages = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
+  splitDuring(eventLog, cluster, at),
+);
+
+/** A split may become evident only after it began, so this looks at later steps too. */
+function inferredSplit(
+  { type, steps }: Replay,
+  step: ReplayStep,
+  at: Instant,
+  eventLog: EventLog,
+): Split | undefined {
+  return steps
+    .slice(type === "write" ? steps.indexOf(step) : -1)
+    .map((each) => splitInMessages(each, eventLog))
+    .find((split) => split !== undefined && split.since <= at);
+}
+
+/** Whether the step shows that a message got from one of these groups of members to another. */
+function isCrossed(
+  groups: readonly (readonly string[])[],
+  step: ReplayStep,
+  { steps }: Replay,
+): boolean {
+  const groupOf = (uuid: string): number => groups.findIndex((group) => group.includes(uuid));
+  // Many sources report a request whether or not it arrives.
+  const reportsLosses = step.cluster.origin?.cuts !== undefined;
+  const hasEffect = step.write !== undefined && step.write.phase !== "sent";
+
+  // The reply that deposes a leader is told without an arrow.
+  const deposals = step.changes.flatMap(({ node: target }) => {
+    const by = step.cluster.nodes.get(target)?.deposedBy;
+    return by?.at === step.at ? { source: by.uuid, target, isLost: false, isReply: true } : [];
+  });
+
+  // A refusal proves that its call arrived, even if a later step tells it.
+  const refusals = steps
+    .filter(({ write }) => write?.phase === "refused")
+    .filter(({ requests }) => step.messages.some(({ record }) => record === requests[0]?.record))
+    .flatMap(({ messages }) => messages);
+
+  return [...step.messages, ...deposals, ...refusals].some(
+    ({ source, target, isLost, isReply }) => {
+      const ends = [groupOf(source), groupOf(target)];
+      const hasArrived = !isLost && (isReply || reportsLosses || hasEffect);
+      return hasArrived && !ends.includes(-1) && ends[0] !== ends[1];
+    },
+  );
+}
+
+/** Whether the cards put the silence between these sides down to single links. */
+function isToldAsLinks({ evidence, sides }: Split, session: Session, at: Instant): boolean {
+  if (evidence !== "no replies" && evidence !== "no messages") return false;
+  const sideOf = (uuid: string): number => sides.findIndex(({ members }) => members.includes(uuid));
+  return (sessionProblems(session)?.list ?? [])
+    .filter(lastsAt(at))
+    .some(({ links }) => links.some(({ from, to }) => sideOf(from) !== sideOf(to)));
+}
+
+const cutsOfStep = memoizeWeak(
+  (step: ReplayStep, { replay, session }: { replay: Replay; session: Session }): StepCuts => {
+    const at = step.picturedAt ?? step.at;
+    // Silence is a poor guide beside a source that says who is apart.
+    const isReported =
+      step.cluster.origin?.cuts !== undefined || session.findings?.detectors.splits.knowsReach;
+    const inferred = isReported ? undefined : inferredSplit(replay, step, at, session.fullEventLog);
+    const isBorneOut = inferred !== undefined && !isToldAsLinks(inferred, session, at);
+    const split = isBorneOut
+      ? inferred
+      : (toldSplitAt(session, step.cluster, at) ?? seenSplitAt(session, step.cluster, at));
+    const sides = split?.sides.map(({ members }) => members) ?? [];
+
+    const links = (session.findings?.detectors.reportedCuts.findings ?? [])
+      .filter(lastsAt(at))
+      .flatMap((finding) => finding.links ?? [])
+      .filter(({ from, to }) => !isCrossed([[from], [to]], step, replay))
+      .map(({ from, to }): NodePair => [from, to]);
+
+    return { split: isCrossed(sides, step, replay) ? undefined : split, links };
+  },
+);
+
+export function cutsInSlowMotion(
+  { replay, step }: Pick<SlowMotion, "replay" | "step">,
+  session: Session,
+): StepCuts | undefined {
+  const shown = replay.steps[step];
+  return shown && cutsOfStep(shown, { replay, session });
+}

@@ -1,0 +1,125 @@
+/**
+ * Finds the network partition (split) at the instant in view. The result is cached, so that the
+ * graph, the summary and saved images all show the same one.
+ */
+import { type Instant, instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
+import { type Cluster, hasSameStatus, isCutOff } from "../../../viewer/core/cluster/index.ts";
+import {
+  canSplit,
+  cutNetworkOf,
+  freshCutAt,
+  splitAmong,
+  splitAt,
+} from "../../core/stream/splits/index.ts";
+import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
+import type { Problem } from "../../../viewer/core/protocol/index.ts";
+import type { AppState } from "./app-store.ts";
+import { cutsInSlowMotion } from "./replay-cuts.ts";
+import { type Session, problemsTime } from "./session.ts";
+
+/** While time runs, the event log is searched for a split at most this often. */
+const READ_MS = 500;
+
+interface SplitReading {
+  readonly split: Split | undefined;
+  /** What the graph draws: `split`, or else a cut that the source has only just reported. */
+  readonly drawn: Split | undefined;
+  readonly cluster: Cluster;
+  readonly problems: readonly Problem[] | undefined;
+  readonly at: Instant;
+  readonly next: number;
+}
+
+const createCache = (): { last?: SplitReading } => ({});
+const cacheOf = ({ attachments, eventLog }: Session) =>
+  attachments.forPart(eventLog).getOrCreate(createCache);
+
+/** Returns the split at the instant in view, if any. It is the same object until it changes. */
+export function splitInView(state: AppState): Split | undefined {
+  const { session, cluster, slowMotion } = state;
+  if (session === undefined || !canSplit(cluster)) return undefined;
+  if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.split;
+
+  const { eventLog } = session;
+  // If the source has gone quiet, judge at its last event: silence says nothing about a split.
+  const at = state.greyed || state.isLastKnown ? eventLog.lastAt : session.playheadTime();
+  const cache = cacheOf(session);
+  const { last } = cache;
+  const problems = session.problems?.ongoingAt(problemsTime(state));
+  if (
+    last &&
+    last.problems === problems &&
+    last.cluster.cuts === cluster.cuts &&
+    hasSameStatuses(last.cluster, cluster)
+  ) {
+    const isRecent = session.isPaused?.() !== true && at > last.at && at < last.at + READ_MS;
+    if (isRecent || (at === last.at && eventLog.next === last.next)) return last.split;
+  }
+
+  const found = splitAmong(problems ?? [], cluster) ?? splitAt(eventLog, cluster, at);
+  const split = keptIfSame(last?.split, found);
+  const drawn = split ?? keptIfSame(last?.drawn, freshCutAt(eventLog, cluster, at));
+  cache.last = { split, drawn, cluster, problems, at, next: eventLog.next };
+
+  return split;
+}
+
+/**
+ * Returns the split that the graph draws. The graph shows a cut as soon as the source reports it,
+ * while the sentences wait until the traffic confirms it.
+ */
+export function drawnSplit(state: AppState): Split | undefined {
+  const { session, cluster, slowMotion } = state;
+  const split = splitInView(state);
+  if (session === undefined || slowMotion !== undefined || !canSplit(cluster)) return split;
+  return cacheOf(session).last?.drawn;
+}
+
+const singleCutsOf = memoizeWeak((_cuts: object, cluster: Cluster): readonly NodePair[] => {
+  const pairs = cutNetworkOf(cluster).single.map(({ from, to }): NodePair =>
+    from < to ? [from, to] : [to, from],
+  );
+  return [...new Map(pairs.map((pair) => [JSON.stringify(pair), pair])).values()];
+});
+
+/** The single links that the source reports as cut. It is the same list until the cuts change. */
+export function drawnCutLinks({
+  session,
+  cluster,
+  slowMotion,
+}: AppState): readonly NodePair[] | undefined {
+  if (session === undefined || !canSplit(cluster)) return undefined;
+  if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.links;
+  return cluster.cuts && singleCutsOf(cluster.cuts, cluster);
+}
+
+function keptIfSame(before: Split | undefined, now: Split | undefined): Split | undefined {
+  return JSON.stringify(now) === JSON.stringify(before) ? before : now;
+}
+
+/** When `splitInView` may have another answer, even if nothing more arrives. */
+export function nextSplitAt({
+  session,
+  slowMotion,
+  greyed,
+  isLastKnown,
+  cluster,
+}: AppState): Instant {
+  const last = session && cacheOf(session).last;
+  if (last === undefined || slowMotion || greyed || isLastKnown) return instant(Infinity);
+  const isOpen = last.split !== undefined || last.next !== session?.eventLog.next;
+  const mayChange = canSplit(cluster) && (isOpen || [...cluster.nodes.values()].some(isCutOff));
+  return instant(mayChange ? last.at + READ_MS : Infinity);
+}
+
+function hasSameStatuses({ nodes }: Cluster, { nodes: others }: Cluster): boolean {
+  if (nodes === others) return true;
+  return (
+    nodes.size === others.size &&
+    [...nodes].every(([uuid, node]) => {
+      const other = others.get(uuid);
+      return other !== undefined && hasSameStatus(node, other);
+    })
+  );
+}

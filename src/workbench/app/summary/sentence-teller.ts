@@ -1,0 +1,32 @@
+/** Puts together the sentence that the page shows, which also depends on the one before it. */
+import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { ExplainedLine } from "../incidents/alarms/index.ts";
+import type { AppState, Connection } from "../store/index.ts";
+import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
+import { withOpeningElection } from "./opening-election.ts";
+import { type TurningPoints, findTurningPoints } from "./recent-past.ts";
+import { withRequestNews } from "./request-news.ts";
+import { summarize } from "./summarize.ts";
+import type { SummarySentence } from "./summary.text.ts";
+
+export class SentenceTeller {
+  #shown: ShownSentence | undefined;
+
+  /**
+   * Returns the sentence for `now`. The newest one may have to wait until the one on screen has been
+   * read, and a client's request or a press of a demo's button may replace either.
+   */
+  tell(
+    state: AppState,
+    now: Instant,
+    line: ExplainedLine,
+    connection: Connection,
+  ): SummarySentence {
+    const next = summarize(state, now, line, connection);
+    this.#shown = holdSentence(this.#shown, next, state, now, line);
+
+    const readTurningPoints = (): TurningPoints => findTurningPoints(state.session);
+    const told = withRequestNews(this.#shown.sentence, state, now, line, readTurningPoints);
+    return withOpeningElection(told, state, now);
+  }
+}

@@ -1,0 +1,13 @@
+export { Button, ChoiceButton, IconButton, LabelledButton } from "./Button.tsx";
+export { Canvas } from "../../../../viewer/app/graph/Canvas.tsx";
+export { Fact, Observed, Tile } from "./Fact.tsx";
+export { Icon, Logo } from "./Icon.tsx";
+export { MarkedText } from "./MarkedText.tsx";
+export { NodeName, nodeLabel } from "./NodeName.tsx";
+export { AddressField, SearchField, Select } from "./Fields.tsx";
+export { shortLabel, withShortNames, writtenNames } from "./short-names.ts";
+export { DataSourceMark, StatusGlyph } from "./StatusGlyph.tsx";
+export { VoteMark } from "./VoteMark.tsx";
+export { StepDots } from "./StepDots.tsx";
+export { WholeNames } from "./WholeNames.tsx";
+export { RingPaths, RingSign } from "./RingPaths.tsx";

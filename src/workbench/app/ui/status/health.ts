@@ -1,0 +1,67 @@
+/** Describes the cluster's health for the header, for exported files and for embedding pages. */
+import {
+  type Duration,
+  type Instant,
+  since,
+  formatDuration,
+} from "../../../../viewer/core/base/index.ts";
+import {
+  type Health,
+  describeSituation,
+  type Situation,
+} from "../../../core/stream/analysis/index.ts";
+import { statusLineText } from "./status-line.text.ts";
+import { lastConfirmation, type AppState, situationInView } from "../../store/index.ts";
+
+export interface DescribedHealth extends Health {
+  readonly situation: Situation;
+  /** No message confirms the situation any more. */
+  readonly isLastKnown: boolean;
+  /** How long ago this was true: “14.0 s”. Empty while messages confirm it, or if that is unknown. */
+  readonly age: string;
+}
+
+/** Says who leads: “node-3 leads”, or “Last known, 14.0 s ago: node-3 led”. */
+export function leadershipSentence({
+  isLastKnown,
+  age,
+  headline,
+  lastKnown,
+  viewer,
+}: DescribedHealth): string {
+  const state =
+    !isLastKnown || lastKnown === ""
+      ? headline
+      : statusLineText.health.lastKnownAgo(age, lastKnown);
+  return viewer === undefined ? state : `${state}, ${statusLineText.health.asSeenBy(viewer)}`;
+}
+
+/**
+ * Describes the cluster's health at `now`. If the source has been silent for longer than usual, the
+ * health is unknown, and only the last known leader is named.
+ */
+export function describeHealth(
+  state: AppState,
+  now: Instant,
+  write: (span: Duration) => string = formatDuration,
+): DescribedHealth {
+  const situation = situationInView(state, now);
+  // A page that is behind would measure its own delay.
+  const isBehind = (state.session?.behindSince?.() ?? Infinity) < now;
+  const health = { ...describeSituation(situation, isBehind ? () => "" : write), situation };
+  if (lastConfirmation(state, now) === undefined) return { ...health, isLastKnown: false, age: "" };
+
+  const age = isBehind ? "" : formatDuration(since(situation.at, now));
+  return { ...health, ...UNCONFIRMED, age };
+}
+
+const UNCONFIRMED = {
+  state: "unknown",
+  level: "unknown",
+  problem: "",
+  isLastKnown: true,
+  voters: [],
+  figures: [],
+  tolerance: "",
+  quorum: "",
+} as const;

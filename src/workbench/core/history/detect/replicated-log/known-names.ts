@@ -1,0 +1,45 @@
+/** Keeps the names of the newest entries. Index and term identify an entry in every log. */
+import type { EntryName, NamedEntry } from "../../../../../viewer/core/protocol/index.ts";
+import { type EntryId, nameKey } from "../../../stream/replicated-log/index.ts";
+
+/** At least this many names are kept, and at most twice as many. */
+const NAMES_KEPT = 128;
+
+export class KnownNames {
+  #entries = new Map<string, NamedEntry>();
+  /** The copy that was last handed out, until a name changes. */
+  #copy: ReadonlyMap<string, EntryName> | undefined;
+
+  /** All names, as a copy that later changes don't affect. */
+  get all(): ReadonlyMap<string, EntryName> {
+    this.#copy ??= new Map(this.#entries);
+    return this.#copy;
+  }
+
+  of(entry: EntryId): EntryName | undefined {
+    return this.#entries.get(nameKey(entry));
+  }
+
+  /** Records an entry's kind and label. A field that is left out keeps its earlier value. */
+  add(entry: EntryId, { kind, label }: EntryName): void {
+    const key = nameKey(entry);
+    const known = this.#entries.get(key);
+    if ((kind ?? known?.kind) === known?.kind && (label ?? known?.label) === known?.label) return;
+
+    this.#entries.set(key, {
+      ...(known ?? entry),
+      ...(kind !== undefined && { kind }),
+      ...(label !== undefined && { label }),
+    });
+
+    this.#copy = undefined;
+    if (this.#entries.size < 2 * NAMES_KEPT) return;
+
+    // Keep the names that are last in the log, not those that came last. Otherwise a member that
+    // catches up would push out the newest.
+    const sorted = [...this.#entries].toSorted(
+      ([, a], [, b]) => a.term - b.term || a.index - b.index,
+    );
+    this.#entries = new Map(sorted.slice(-NAMES_KEPT));
+  }
+}

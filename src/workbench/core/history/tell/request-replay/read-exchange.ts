@@ -1,0 +1,144 @@
+/**
+ * Reads the *exchange* of a write request: the request, the leader's first call to each follower
+ * after it, and the answers. Without indexes only their order is known, and not what a call carried
+ * or whether it was accepted.
+ */
+import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
+import { type Cluster, isLeading } from "../../../../../viewer/core/cluster/index.ts";
+import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
+import { isLeaderReply, isReply } from "../../../../../viewer/core/protocol/index.ts";
+import type { StepMessage } from "../../../../../viewer/core/picture/overlays/index.ts";
+import { SEARCH_LIMIT, type WriteRequest, recordAfter } from "./write-requests.ts";
+
+/** A call or an answer belongs to the exchange if it comes within this time of the request. */
+const EXCHANGE_MS = 1_000;
+/** Any leader sends a heartbeat within this time, so it shows what the source calls them. */
+const HABITS_MS = 5_000;
+
+const CALL = "append-entries";
+
+export interface TimedMessage extends StepMessage {
+  readonly at: Instant;
+}
+
+export interface Exchange {
+  readonly request: TimedMessage;
+  /** Both are empty unless the request went to a leader, and no other request overlaps it. */
+  readonly calls: readonly TimedMessage[];
+  readonly answers: readonly TimedMessage[];
+  /** Whether the calls are known to be neither heartbeats, nor the end of the leader's earlier work. */
+  readonly hasEntries: boolean;
+  /** Whether the leader's earlier calls were seen to be answered. */
+  readonly hadAnswers: boolean;
+  /** An exchange is `cut` if the connection is lost during it, or the leader ceases to lead. */
+  readonly state: "open" | "over" | "cut";
+}
+
+/** Reads what the event log had at `now`. `cluster` has the roles at the time of the request. */
+export function readExchange(
+  eventLog: EventLog,
+  { record, at }: WriteRequest,
+  cluster: Cluster,
+  now: Instant,
+): Exchange | undefined {
+  const request = messageAt(eventLog, record);
+  if (request === undefined) return undefined;
+
+  const { lastRequestAt, ...habits } = readHabits(eventLog, request);
+  const { calls, answers, nextRequest, isCut } = readSequel(eventLog, request, now);
+  const state = isCut ? "cut" : now > at + EXCHANGE_MS ? "over" : "open";
+
+  const target = cluster.nodes.get(request.target);
+  const overlaps =
+    at - lastRequestAt <= EXCHANGE_MS ||
+    [...calls, ...answers].some((message) => message.record > nextRequest);
+  const isTraced = target !== undefined && isLeading(target) && !request.isLost && !overlaps;
+
+  return {
+    request,
+    calls: isTraced ? calls : [],
+    answers: isTraced ? answers : [],
+    state,
+    ...habits,
+  };
+}
+
+/** What the messages before a request show of the source's names for them. */
+function readHabits(eventLog: EventLog, { record: end, at, target: leader }: TimedMessage) {
+  const begin = Math.max(eventLog.seqAt(instant(at - HABITS_MS)), end - SEARCH_LIMIT);
+  let isWatched = at - eventLog.from >= HABITS_MS;
+  let lastRequestAt = -Infinity;
+  const justCalled = new Set<string>();
+  let hasHeartbeats = false;
+  let hasIdleCalls = false;
+  let hadAnswers = false;
+
+  for (let record = begin; record < end; record += 1) {
+    const event = eventLog.eventAt(record);
+    if (event === undefined) {
+      // A new leader, or one that was out of sight, has not shown its heartbeats yet.
+      isWatched &&= !isInterruption(eventLog, record, leader);
+    } else if (event.details === "write-request") {
+      lastRequestAt = event.at;
+    } else if (event.source === leader) {
+      if (event.details === CALL && at - event.at <= EXCHANGE_MS) justCalled.add(event.target);
+      hasHeartbeats ||= event.details === "heartbeat";
+      hasIdleCalls ||= event.details === CALL && event.at - lastRequestAt > EXCHANGE_MS;
+    } else {
+      hadAnswers ||= event.target === leader && isLeaderReply(event.details);
+    }
+  }
+
+  // A call that follows no request is a heartbeat, or else has a write of the leader's own.
+  const areNamedApart = hasHeartbeats || (isWatched && !hasIdleCalls);
+  // A round of entries may be followed by an empty one, with its commit. Retries go to one follower.
+  const hasEntries = areNamedApart && justCalled.size <= 1;
+  return { lastRequestAt, hasEntries, hadAnswers };
+}
+
+/** The first call to each follower after a request, its answer, and the next request's record. */
+function readSequel(eventLog: EventLog, request: TimedMessage, now: Instant) {
+  const leader = request.target;
+  const end = recordAfter(eventLog, Math.min(now, request.at + EXCHANGE_MS));
+  const calls = new Map<string, TimedMessage>();
+  const answers = new Map<string, TimedMessage>();
+  let nextRequest = Infinity;
+  let isCut = false;
+
+  for (let record = request.record + 1; record < end && !isCut; record += 1) {
+    isCut = record - request.record > SEARCH_LIMIT || isInterruption(eventLog, record, leader);
+    const message = messageAt(eventLog, record);
+    if (message === undefined) continue;
+
+    const { source, target, details, isLost } = message;
+    if (details === "write-request") {
+      nextRequest = Math.min(nextRequest, record);
+    } else if (details === CALL && source === leader && ![leader, ""].includes(target)) {
+      if (!calls.has(target)) calls.set(target, message);
+    } else if (details === `${CALL}-reply` && target === leader && !isLost) {
+      if (calls.has(source) && !answers.has(source)) answers.set(source, message);
+    }
+  }
+
+  return { calls: [...calls.values()], answers: [...answers.values()], nextRequest, isCut };
+}
+
+/** Whether this record is a break in the connection, or says that `leader` began or ceased to lead. */
+function isInterruption(eventLog: EventLog, record: number, leader: string): boolean {
+  const note = eventLog.noteAt(record);
+  if (note?.type === "connection") return note.state === "lost" || note.pause === "gap";
+  if (note?.type !== "change") return false;
+
+  const { before, after } = note.change;
+  const [led, leads] = [before, after].map((node) => node?.uuid === leader && isLeading(node));
+  return led !== leads;
+}
+
+function messageAt(eventLog: EventLog, record: number): TimedMessage | undefined {
+  const event = eventLog.eventAt(record);
+  if (event === undefined) return undefined;
+
+  const { at, source, target, details, outcome } = event;
+  const isLost = outcome !== "delivered";
+  return { record, at, source, target, details, isReply: isReply(details), isLost };
+}

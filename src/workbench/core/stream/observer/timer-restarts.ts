@@ -1,0 +1,82 @@
+/**
+ * Finds the calls that have restarted a member's election timer. Only the reply proves that a call
+ * has arrived, and that the member took its term for current.
+ *
+ * | the member has                          | the paper | pfsd | hashicorp/raft |
+ * | --------------------------------------- | --------- | ---- | -------------- |
+ * | accepted a heartbeat or entries         | yes       | yes  | yes            |
+ * | refused them, because its log differs   | yes       | yes  | no             |
+ * | installed a snapshot, or granted a vote | yes       | no   | yes            |
+ */
+import { type Instant } from "../../../../viewer/core/base/index.ts";
+import { type KnownNodes, isLeading } from "../../../../viewer/core/cluster/index.ts";
+import {
+  ElectionFields,
+  type EventMessage,
+  habitsOf,
+  isReply,
+  isVoteGranted,
+  requestKindOf,
+} from "../../../../viewer/core/protocol/index.ts";
+import type { TimerRestart } from "../../../../viewer/core/picture/overlays/index.ts";
+
+interface OpenCall {
+  readonly event: EventMessage;
+  readonly at: Instant;
+}
+
+/** More than a cluster with rings has, unless its members keep changing. */
+const CALLS_LIMIT = 1_024;
+
+export class TimerRestarts {
+  /** The last call of each kind from one member to another. */
+  readonly #calls = new Map<string, OpenCall>();
+
+  /** Takes in a call or a reply, whose `kind` is in the protocol's spelling. */
+  read(
+    event: EventMessage,
+    kind: string,
+    at: Instant,
+    known: KnownNodes,
+  ): TimerRestart | undefined {
+    const { source, target } = event;
+    if (!isReply(kind)) {
+      if (this.#calls.size >= CALLS_LIMIT) this.#calls.clear();
+      this.#calls.set(`${kind} ${source} ${target}`, { event, at });
+      return undefined;
+    }
+
+    const callKind = requestKindOf(kind);
+    const call = this.#calls.get(`${callKind} ${target} ${source}`);
+    if (call === undefined || !hasRestarted(callKind, call.event, event, known)) return undefined;
+    return { at: call.at, caller: target, isVote: callKind === "request-vote" };
+  }
+}
+
+function hasRestarted(
+  kind: string,
+  call: EventMessage,
+  reply: EventMessage,
+  { nodes, origin }: KnownNodes,
+): boolean {
+  const habits = habitsOf(origin);
+  const isAppend = kind === "heartbeat" || kind === "append-entries";
+  if (!isAppend && habits.restartsTimerOnlyForAppends) return false;
+
+  const answer = new ElectionFields(reply);
+  if (kind === "request-vote") return isVoteGranted(reply) === true && !answer.isPreVote;
+
+  const { term } = new ElectionFields(call);
+  if ((term ?? Infinity) < (answer.term ?? 0)) return false;
+  if (answer.isGranted === true) return true;
+
+  const caller = nodes.get(call.source);
+  if (habits.restartsTimerOnlyOnSuccess || !caller?.isDescribed) return false;
+  if (term !== undefined && answer.term !== undefined) return true;
+
+  // Without the terms, a call is current only if its sender has no rival, and is not refused.
+  const ownTerm = nodes.get(reply.source)?.raft?.term ?? 0;
+  const isCurrent = (term ?? caller.raft?.term ?? Infinity) >= ownTerm;
+  const leaders = [...nodes.values()].filter(isLeading);
+  return answer.isGranted === undefined && isCurrent && leaders.length === 1 && isLeading(caller);
+}
