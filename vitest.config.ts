@@ -12,7 +12,6 @@ const ALL = "{src,server,tests,tools}/**/*.test.{ts,tsx}";
 const LONG = "{src,server,tests,tools}/**/*.{long,timed}.test.ts";
 /** The long tests in these folders only compute, so a busy machine can't fail them. */
 const LONG_VIRTUAL = [
-  "src/core/**/*.long.test.ts",
   "src/*/core/**/*.long.test.ts",
   "tests/{findings,logs,scoreboard,verification}/**/*.long.test.ts",
 ];

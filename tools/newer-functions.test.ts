@@ -22,7 +22,7 @@ const usesIn = (config: string): readonly string[] => [
 ];
 
 test("the page needs no function that the oldest browsers lack", { tags: "long" }, () => {
-  expect(usesIn(resolve("src/workbench/app/tsconfig.json")).toSorted()).toEqual(HARMLESS);
+  expect(usesIn(resolve("src/tsconfig.json")).toSorted()).toEqual(HARMLESS);
 });
 
 test("finds newer functions, but not our own of the same name", { tags: "long" }, () => {

@@ -37,7 +37,7 @@ export interface HigherTerm {
   readonly at: Instant;
 }
 
-/** Says that the cluster is known through daemons' own views; see `../../../workbench/core/stream/local-view`. */
+/** Says that the cluster is known through daemons' own views. */
 export interface View {
   /** True for the view of this node alone, and false where several views are merged. */
   readonly isOwn: boolean;

@@ -84,7 +84,7 @@ const MAKERS = ["bridge", "logs", "printed lines", "program", "simulation", "etc
 
 export type Maker = (typeof MAKERS)[number];
 
-/** What a source can show. `../../../workbench/core/stream/README.md` has this as a table. */
+/** What a source can show. The workbench's README of the stream has this as a table. */
 interface OriginTraits {
   /** One of our own bridges polls the nodes from outside the cluster. */
   readonly isBridge: boolean;
