@@ -3,6 +3,7 @@ import { type HTMLAttributes, useCallback } from "react";
 import { Canvas } from "./Canvas.tsx";
 import type { GraphModel, Stage } from "./graph-model.ts";
 import { mountStage } from "./stage.ts";
+import "./graph.css";
 
 interface GraphProps extends HTMLAttributes<HTMLDivElement> {
   readonly model: GraphModel;
