@@ -1,6 +1,6 @@
 /**
  * The drawing interface that all painters use, so that each picture is written once. One pen draws
- * on a canvas (app/graph/paint/canvas-pen.ts), the other writes SVG (svg-pen.ts).
+ * on a canvas (app/paint/canvas-pen.ts), the other writes SVG (svg-pen.ts).
  */
 import type { Point, Size } from "../../base/index.ts";
 import { GOLD, type Palette, type ShapePart, TINT_ALPHA, circlePath } from "../theme/index.ts";
@@ -41,7 +41,7 @@ export interface Look {
 }
 
 /**
- * The lines and polygons that our own rasteriser (app/graph/paint) can draw into pixels without a
+ * The lines and polygons that our own rasteriser (app/paint) can draw into pixels without a
  * canvas. A `Pen` can draw them too.
  */
 export interface Strokes {
