@@ -10,7 +10,7 @@ import {
 } from "../../../workbench/core/history/detect/violation.ts";
 import { type TestRun, failedStepOf } from "../../core/own-raft/index.ts";
 import { testMarkOf } from "../../core/printed/index.ts";
-import { STEPPER } from "../../../workbench/app/browser/index.ts";
+import { STEPPER } from "../../../viewer/app/input/double-click.ts";
 import { Button } from "../../../workbench/app/ui/controls/index.ts";
 import { Dialog } from "../../../workbench/app/ui/Dialog.tsx";
 import { useActions } from "../../../workbench/app/ui/page/index.ts";

@@ -14,8 +14,6 @@ export { createBrowserEnvironment } from "./browser-environment.ts";
 export {
   type BlockedReason,
   type Close,
-  type Connection,
-  type FrameSink,
   type OfflineReason,
   type SourceStatus,
   isFailedAttempt,

@@ -30,9 +30,3 @@ export { readMetaTag } from "../sources/meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";
 export { keepScreenAwake } from "./wake-lock.ts";
 export { onCanvasReset } from "./canvas-reset.ts";
-export {
-  STEPPER,
-  isExtraClick,
-  isRepeatedClick,
-  mergeDoubleClicks,
-} from "../../../viewer/app/input/double-click.ts";

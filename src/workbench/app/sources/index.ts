@@ -1,18 +1,5 @@
-export {
-  hostAndPort,
-  isLoopbackUrl,
-  parseExporter,
-  parseExporters,
-  validExporters,
-  exportersIn,
-  withToken,
-  withoutToken,
-  isUrl,
-} from "../../../viewer/app/socket/address.ts";
 export { createServedEnvironment } from "./served-environment.ts";
-export type { BrowserEnvironment } from "../../../viewer/app/socket/environment.ts";
 export { ClusterConnection } from "./cluster-source.ts";
-export { liveSource } from "../../../viewer/app/socket/live.ts";
 export {
   type Admission,
   type TokenStorage,

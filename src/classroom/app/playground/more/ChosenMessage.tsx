@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "react";
 import { since } from "../../../../viewer/core/base/index.ts";
 import { inMilliseconds } from "../../../core/simulation/index.ts";
-import { STEPPER } from "../../../../workbench/app/browser/index.ts";
+import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
 import { Button, IconButton, Select } from "../../../../workbench/app/ui/controls/index.ts";
 import { formatInstant, usePage } from "../../../../workbench/app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";

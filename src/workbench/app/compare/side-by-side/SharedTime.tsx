@@ -1,7 +1,7 @@
 /** The playback buttons, clock, keys and timeline that move both recordings together. */
 import { useCallback, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
-import { STEPPER } from "../../browser/index.ts";
+import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
 import { displayText, requireValue } from "../../../../viewer/core/base/index.ts";
 import { actionOf, shortcutOf } from "../../../../viewer/app/input/key-table.ts";
 import { COMPARISON_KEYS, PLAYBACK_KEYS } from "../../keys/keys.ts";

@@ -8,7 +8,7 @@ import {
   useMemo,
   useId,
 } from "react";
-import { STEPPER } from "../../browser/index.ts";
+import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
 import { requireValue } from "../../../../viewer/core/base/index.ts";
 import { actionOf } from "../../../../viewer/app/input/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";

@@ -1,5 +1,5 @@
 /** The buttons that play and step. */
-import { STEPPER } from "../../browser/index.ts";
+import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
 import type { StepUnit } from "../../../core/history/playhead/index.ts";
 import { type KeyAction, shortcutOf } from "../../../../viewer/app/input/key-table.ts";
 import { PLAYBACK_KEYS } from "../../keys/keys.ts";

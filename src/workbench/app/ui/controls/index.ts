@@ -1,5 +1,4 @@
 export { Button, ChoiceButton, IconButton, LabelledButton } from "./Button.tsx";
-export { Canvas } from "../../../../viewer/app/graph/Canvas.tsx";
 export { Fact, Observed, Tile } from "./Fact.tsx";
 export { Icon, Logo } from "./Icon.tsx";
 export { MarkedText } from "./MarkedText.tsx";
