@@ -43,7 +43,7 @@ export class TimerLayer {
   readonly #rings = new Map<string, Ring>();
   /** The race in view, and when it began by the browser's clock. */
   #race: { readonly race: object; readonly since: number } | undefined;
-  #raceFrame = 0;
+  #stopRace: (() => void) | undefined;
 
   constructor(canvas: HTMLCanvasElement) {
     this.#layer.setAttribute("aria-hidden", "true");
@@ -67,7 +67,7 @@ export class TimerLayer {
     const show = (shown: readonly SceneTimer[]): void =>
       this.#showElements(shown, scene.theme, view.scale, runByThemselves);
     const race = isSettling || picture.reducedMotion ? undefined : picture.step?.race;
-    cancelAnimationFrame(this.#raceFrame);
+    this.#stopRace?.();
     if (race !== this.#race?.race) this.#race = race && { race, since: performance.now() };
     this.#runRace(isSettling ? [] : rings, show);
 
@@ -82,7 +82,8 @@ export class TimerLayer {
     show(
       rings.map((ring) => ({ ...ring, share: Math.min(1, ring.share + (ring.run ?? 0) * left) })),
     );
-    this.#raceFrame = requestAnimationFrame(() => this.#runRace(rings, show));
+    const frame = requestAnimationFrame(() => this.#runRace(rings, show));
+    this.#stopRace = () => cancelAnimationFrame(frame);
   }
 
   #showElements(
@@ -106,7 +107,7 @@ export class TimerLayer {
   }
 
   close(): void {
-    cancelAnimationFrame(this.#raceFrame);
+    this.#stopRace?.();
     this.#layer.remove();
   }
 }
