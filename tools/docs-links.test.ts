@@ -55,11 +55,12 @@ it("the guide to troubleshooting quotes only words that the product has", () => 
 });
 
 it("paths name a file or a folder", () => {
+  const roots = ["", "src/", "src/viewer/", "src/workbench/"];
   const missing = PAGES.flatMap((page) =>
     Array.from(proseOf(page).matchAll(PATH), ([, path = ""]) => path)
       // `NAME` stands for a folder that the reader adds.
       .filter((path) => !path.includes("NAME"))
-      .filter((path) => !existsSync(urlOf(path)) && !existsSync(urlOf(`src/${path}`)))
+      .filter((path) => !roots.some((root) => existsSync(urlOf(root + path))))
       .map((path) => `${page}: ${path}`),
   );
   expect(missing).toEqual([]);
