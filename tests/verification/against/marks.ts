@@ -11,14 +11,12 @@ export interface Answered {
 }
 
 const MISSED = ["missed fault"];
-const CALLED_HEALTHY = [...MISSED, "fault called healthy"];
 
 /** The streams that are known to be answered wrongly. In all, the replies can only be guessed. */
 const KNOWN_MISTAKES: Readonly<Record<string, readonly string[]>> = {
-  // A follower has stopped answering, but the requests that it forwards pass for its replies.
-  "a deaf one forwards requests | acks": CALLED_HEALTHY,
-  "a deaf one forwards requests | two words, no suffix": CALLED_HEALTHY,
   // These get "Health not confirmed" in place of an alarm.
+  "a deaf one forwards requests | acks": MISSED,
+  "a deaf one forwards requests | two words, no suffix": MISSED,
   "a deaf one forwards requests | ping and pong": MISSED,
   "a deaf one forwards requests | numbered operations": MISSED,
   "a deaf one forwards requests | sentences": MISSED,
