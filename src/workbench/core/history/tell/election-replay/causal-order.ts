@@ -199,6 +199,28 @@ export function withDeposerFirst(drafts: readonly StepDraft[]): readonly StepDra
 }
 
 /**
+ * Without a known campaign, moves the leader's late loss before the quoted messages that followed it.
+ * Links by number count the order before this move.
+ */
+export function withLossFirst(
+  drafts: readonly StepDraft[],
+  records: ElectionRecords,
+): readonly StepDraft[] {
+  const place = drafts.findIndex(
+    ({ kind, changes: [change] }) =>
+      kind === "role" && change && isLossReportedLate(change, records),
+  );
+  const loss = drafts[place];
+  const lostAt = loss?.changes[0] && goneSince(loss.changes[0]);
+  if (loss === undefined || lostAt === undefined) return drafts;
+
+  const earlier = drafts.slice(0, place);
+  const first = earlier.findIndex(({ messages }) => (messages[0]?.at ?? lostAt) > lostAt);
+  if (first < 0 || earlier.some(({ campaign }) => campaign)) return drafts;
+  return drafts.toSpliced(place, 1).toSpliced(first, 0, loss);
+}
+
+/**
  * Makes a step for each gap in the stream. The step takes the changes that were found right after
  * the gap, since they happened at an unknown time within it. These are added to `used`.
  */

@@ -29,7 +29,7 @@ import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { findAsides } from "./asides.ts";
 import { type Beat, type Single, mergeBeats, withParts } from "./beats.ts";
 import { findCampaigns } from "./campaigns.ts";
-import { type StepDraft, orderSteps, withDeposerFirst } from "./causal-order.ts";
+import { type StepDraft, orderSteps, withDeposerFirst, withLossFirst } from "./causal-order.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import type { Election } from "../../explain/index.ts";
 import { foldPhase } from "./folded-steps.ts";
@@ -73,7 +73,8 @@ export function replayElection(
   const records = readElection(eventLog, cluster, span);
   const campaigns = findCampaigns(records, cluster.origin);
   const counted = orderSteps(records, campaigns, span, votersAtEnd(records));
-  const drafts = withDeposerFirst(counted);
+  const withDeposer = withDeposerFirst(counted);
+  const drafts = withLossFirst(withDeposer, records);
   const all = drafts.filter(({ kind }) => kind !== "silent");
   if (all.length === 0) return undefined;
 
@@ -87,7 +88,7 @@ export function replayElection(
   const cause = createCause(
     drafts.filter((draft) => !isAside(draft)),
     first,
-    drafts !== counted,
+    withDeposer !== counted,
     context,
   );
   const clusterBefore = clusterAt(first.at, context.state);
