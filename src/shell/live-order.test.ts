@@ -189,6 +189,41 @@ describe("an election", () => {
     expect(film(2_500, ({ flying, roleOf }) => flying && roleOf("b"))).toEqual(["candidate"]);
   });
 
+  it("lands a vote that is reported after the win last", () => {
+    const { become, say, film } = watch({ gapMs: 0 });
+    become("a", "inactive");
+    film(1_500, () => "");
+    become("b", "candidate");
+    for (const voter of "cde") say("b", voter, "request-vote");
+    for (const voter of "cd") say(voter, "b", "vote-granted");
+    become("b", "leader");
+    say("e", "b", "vote-granted");
+
+    const voters = film(2_000, ({ scene: { arrows, nodes } }) => {
+      const replies = arrows.filter(({ isReply }) => isReply);
+      return replies
+        .map(({ from }) => nodes.name[from]!)
+        .toSorted()
+        .join("");
+    });
+    expect(voters).toEqual(["c", "cd", "cde"]);
+  });
+
+  it("draws the vote of a former candidate as a reply", () => {
+    const { become, call, film, look } = watch();
+    become("a", "inactive");
+    become("c", "candidate");
+    call("c", "bde", "request-vote", "vote-refused");
+    film(1_200, () => "");
+    become("b", "candidate");
+    call("b", "cde", "request-vote", "vote-granted");
+    film(1_000, () => "");
+
+    const { arrows, nodes } = look().scene;
+    const ofRival = arrows.filter(({ from }) => nodes.name[from] === "c");
+    expect(ofRival).toMatchObject([{ kind: "vote-granted", isReply: true }]);
+  });
+
   it("removes the arrows of a failed round when the next begins", () => {
     const { become, call, film, look } = watch();
     become("a", "inactive");

@@ -292,13 +292,17 @@ export class RecentTraffic {
 
   /**
    * Entries take over the arrow of a vote, if their packet is drawn. A heartbeat does only if it
-   * `hasWaited`. Otherwise it follows a win at once, and would leave no time to read the votes.
+   * `hasWaited`. Otherwise it follows a win at once, and would leave no time to read the votes. A
+   * granted vote takes over from its sender's own request, whose campaign is over.
    */
   #noteTakeover(log: KindLog, seq: number, edge: number, at: number, hasWaited: boolean): void {
-    if (log.isVote) this.takeovers.onVote(edge, at + EVENT_MS);
-    const mayTakeOver = log.isOfEntries || (hasWaited && log.isCall);
+    const isGrant =
+      log.isVote && this.eventLog.columns.vote[this.eventLog.indexOf(seq)] === VOTE.granted;
+    const mayTakeOver = log.isOfEntries || (hasWaited && log.isCall) || isGrant;
     const isTakeover = mayTakeOver && this.timetable.waitMs(seq) < Infinity;
-    if (isTakeover) this.takeovers.onEntries(edge, seq, at);
+
+    if (isTakeover) this.takeovers.onTakeover(edge, seq, at);
+    if (log.isVote) this.takeovers.onVote(edge, at + EVENT_MS);
   }
 
   /** Notes what a record's packet looks like, and when the timetable lets it land. */

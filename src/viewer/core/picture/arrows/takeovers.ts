@@ -1,4 +1,4 @@
-/** Tracks which message takes over the arrow of a vote: the first on its edge that is about entries. */
+/** Tracks which message takes over the arrow of a vote: the next on its edge that outdates it. */
 
 export interface Takeover {
   readonly seq: number;
@@ -18,7 +18,7 @@ export class Takeovers {
     this.#heldUntil.set(edge, until);
   }
 
-  onEntries(edge: number, seq: number, at: number): void {
+  onTakeover(edge: number, seq: number, at: number): void {
     const until = this.#heldUntil.get(edge) ?? -Infinity;
     this.#heldUntil.delete(edge);
     if (at > until) return;

@@ -108,14 +108,15 @@ export class ElectionOrder {
       this.#waits.askedAt(packet),
     );
     const flightMs = fitStep(at, readyAt, part === "vote" ? FLIGHT_MS : PRELUDE_MS);
-    if (isLost || isLate) {
-      const landsAt = schedule.flyStep(seq, readyAt, flightMs);
-      if (!isLost) schedule.holdBefore(seq, at, landsAt);
-      return;
+    if (isLost) {
+      schedule.flyStep(seq, readyAt, flightMs);
+    } else if (isLate) {
+      // It lands with the crown, after the votes that won.
+      schedule.flyAnswer(seq, at, readyAt, flightMs, false);
+    } else {
+      const isApart = part === "vote" && !isRefusal;
+      this.#extendCampaign(target, schedule.flyAnswer(seq, at, readyAt, flightMs, isApart));
     }
-
-    const isApart = part === "vote" && !isRefusal;
-    this.#extendCampaign(target, schedule.flyAnswer(seq, at, readyAt, flightMs, isApart));
   }
 
   /** The crown follows the winner's campaign, if any of that is still being drawn. */
