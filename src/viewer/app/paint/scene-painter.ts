@@ -128,7 +128,7 @@ export class ScenePainter {
 
   /**
    * Paints the scene. Pass `withoutPackets` if the packets are shown as animated elements over the
-   * canvas (`stage/flight-layer.ts`).
+   * canvas (`graph/flight-layer.ts`).
    */
   paint(scene: Scene, backdropChanged: boolean, withoutPackets = false): void {
     const frame = this.#frame;

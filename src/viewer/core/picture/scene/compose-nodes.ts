@@ -29,10 +29,10 @@ interface NodeInput {
 }
 
 /**
- * Writes the nodes into `scene.nodes`. Statuses and names are read again only if `renamed` is set,
- * which means that the cluster has changed and not just the positions.
+ * Writes the nodes into `scene.nodes`. Statuses and names are read again only if the cluster has
+ * changed, and not just the positions.
  */
-export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): void {
+export function composeNodes(scene: Scene, input: NodeInput, hasClusterChanged: boolean): void {
   const { layout, camera, cluster } = input;
   const { nodes, size } = scene;
   const { count } = layout;
@@ -41,7 +41,7 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
   nodes.name.length = count;
   const left = size.width / 2 - camera.x * camera.scale;
   const top = size.height / 2 - camera.y * camera.scale;
-  if (renamed) setStatuses(nodes, cluster, layout);
+  if (hasClusterChanged) setStatuses(nodes, cluster, layout);
 
   for (let i = 0; i < count; i++) {
     nodes.x[i] = (layout.x[i] ?? 0) * camera.scale + left;

@@ -1,7 +1,7 @@
 /**
  * The one table of how each status of a node looks and is called: graph, legend, tables, timeline,
- * sequence view and SVG files derive from it. A new role gets its name in `ROLE_PRIORITY`
- * (core/stream/protocol/node-state.ts) and a row here, which the compiler asks for.
+ * sequence view and SVG files derive from it. A new role gets a row in `ROLES`
+ * (protocol/roles.ts) and one here, which the compiler asks for.
  */
 import type { NodeStatus } from "../../cluster/index.ts";
 import { circlePath, polygonPath, slashPath } from "./paths.ts";
