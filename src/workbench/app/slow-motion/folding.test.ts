@@ -41,7 +41,8 @@ test(
 test("card and slow motion name the reply that deposed the leader, after the request behind it", () => {
   const { sentences, cards } = told("pfsd-deposed");
   expect(sentences[0]).toContain("host-1 asks for votes in term 16.");
-  for (const text of [sentences[1], cards]) {
+  expect(sentences[1]).toContain("host-1 answers host-5, the leader, with term 16.");
+  for (const text of [sentences[2], cards]) {
     expect(text).toMatch(/host-5.* deposed. host-1 answered it with the higher term 16/);
   }
 });

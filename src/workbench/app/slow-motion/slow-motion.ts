@@ -12,7 +12,7 @@ import type { StepLink } from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { type Session, type AppStore, sessionHistory } from "../store/index.ts";
-import { foldAround, foldingOf, unfoldedStepIndex } from "./folding.ts";
+import { foldAround, foldingOf, singlesOf, unfoldedStepIndex } from "./folding.ts";
 import { requestReplayOf } from "./requests.ts";
 import { findStep, linkClock, numberAcrossGaps } from "./step-links.ts";
 import type * as Writes from "./writes.ts";
@@ -127,12 +127,10 @@ export function updateReplay(store: AppStore): void {
   const newer = sessionElections(session).find(({ after }) => after === span.after);
   const replay = newer && replayOf(session, newer);
 
-  // Take the new replay only if it has more steps. One that has reached its limit leaves steps out,
-  // so taking it would change the step in view.
-  if (
-    replay !== undefined &&
-    replay.steps.length > steps.flatMap((step) => step.parts ?? step).length
-  ) {
+  // Take the new replay if it has more steps, or the reports that followed the win. One that has
+  // reached its limit leaves steps out, so taking it would change the step in view.
+  const added = (replay?.steps.length ?? 0) - singlesOf(steps).length;
+  if (replay && (added > 0 || (added === 0 && replay.isComplete && replay.notes.length === 0))) {
     const place = foldAround(
       replay,
       unfoldedStepIndex(slowMotion),

@@ -22,7 +22,11 @@ export function linkClock(session: Session | undefined, start = 0): LinkClock {
  * Describes each message and change of role in a step, and last the step as a whole. The term tells
  * an election's rounds apart, since a live page's clock may be off by seconds.
  */
-function actsOf({ write, messages, changes, timedOut, cluster }: ReplayStep): readonly string[] {
+function actsOf(step: ReplayStep): readonly string[] {
+  const { write, messages, changes, timedOut, cluster, linkTerms } = step;
+  const termOf = (uuid = ""): number | undefined =>
+    linkTerms?.get(uuid) ?? cluster.nodes.get(uuid)?.raft?.term;
+
   const acts = [
     ...messages.map(({ source, target, details }) => [source, target, details]),
     // Older links name a message by its label, which a shared recording no longer has whole.
@@ -30,9 +34,7 @@ function actsOf({ write, messages, changes, timedOut, cluster }: ReplayStep): re
     ...changes.map(({ node, status }) => [node, status]),
     timedOut === undefined ? [] : [timedOut, "timed out"],
   ];
-  return acts.map((act) =>
-    [write?.phase ?? cluster.nodes.get(act[0] ?? "")?.raft?.term, ...act].join(),
-  );
+  return acts.map((act) => [write?.phase ?? termOf(act[0]), ...act].join());
 }
 
 /**

@@ -178,8 +178,8 @@ function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): re
 }
 
 /**
- * Moves a leader's deposal behind the request of the candidate whose term deposed it. Links by number
- * count the order before this move.
+ * Moves a leader's deposal behind the request of the candidate whose term deposed it, and behind the
+ * changes of role that came before it. Links by number count the order before this move.
  */
 export function withDeposerFirst(drafts: readonly StepDraft[]): readonly StepDraft[] {
   const first = drafts.findIndex(({ campaign, isEarlyCause }) => campaign && !isEarlyCause);
@@ -195,7 +195,12 @@ export function withDeposerFirst(drafts: readonly StepDraft[]): readonly StepDra
 
   const next = drafts.findIndex(({ kind }, index) => index > first && kind !== "silent");
   const isAsked = drafts[next]?.kind === "requests" && drafts[next].campaign === campaign;
-  return drafts.toSpliced(place, 1).toSpliced(isAsked ? next : first, 0, deposal);
+  const deposedAt = deposal.changes[0]?.after?.deposedBy?.at ?? 0;
+  const earlier = drafts.findLastIndex(
+    ({ kind, changes: [change] }) => kind === "role" && change && change.at < deposedAt,
+  );
+  const behind = Math.max(isAsked ? next : first, earlier);
+  return drafts.toSpliced(place, 1).toSpliced(behind, 0, deposal);
 }
 
 /**

@@ -13,6 +13,7 @@ import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
 import {
   type LogPosition,
   LATE_REPORT_MS,
+  followsLeader,
   isLeaderKind,
   knownKindOf,
   positionOf,
@@ -25,6 +26,7 @@ import type {
   VoteTally,
 } from "../../../../../viewer/core/picture/overlays/index.ts";
 import {
+  type ChangeRecord,
   type ElectionRecords,
   type MessageRecord,
   readMessage,
@@ -63,6 +65,8 @@ export class ElectionState {
   readonly #ballots = new Map<Campaign, Map<string, VoteOutcome>>();
   readonly #running = new Map<string, Campaign>();
   readonly #votedFor = new Map<string, string>();
+  /** Each member's latest granted vote, which may be ahead of its reports. */
+  readonly #grants = new Map<string, { readonly term: number; readonly votedFor: string }>();
   #won: Campaign | undefined;
   #cluster: Cluster | undefined;
 
@@ -83,27 +87,10 @@ export class ElectionState {
   }
 
   apply({ kind, changes, messages, campaign, answers }: StepDraft): void {
-    for (const { node, before, after, record } of changes) {
+    for (const change of changes) {
       // Skip a change if a newer one of this node has been moved before it, and is already applied.
-      if (kind !== "win" && record < (this.#lastRecords.get(node) ?? 0)) continue;
-      this.#lastRecords.set(node, record);
-      this.#cluster = undefined;
-
-      if (after === undefined) {
-        this.#nodes.delete(node);
-      } else {
-        this.#nodes.set(node, after);
-      }
-
-      const { term, votedFor, lastLogIndex, lastLogTerm } = after?.raft ?? {};
-      if (votedFor) this.#votedFor.set(`${term} ${node}`, votedFor);
-      this.logs.set(node, positionOf(lastLogIndex, lastLogTerm));
-
-      if (after === undefined || after.isInactive || !isCandidate(after)) {
-        this.#running.delete(node);
-      }
-
-      if (after?.deposedBy && before?.role === "leader") this.#showDeposer(after.deposedBy);
+      const isOld = change.record < (this.#lastRecords.get(change.node) ?? 0);
+      if (kind === "win" || !isOld) this.#applyChange(change);
     }
 
     for (const { reply } of answers) this.#showRunning(reply);
@@ -115,6 +102,7 @@ export class ElectionState {
     if (campaign === undefined) return;
     const { node, term, isPreVote } = campaign;
     if (kind !== "answer" || !this.#ballots.has(campaign)) this.#running.set(node, campaign);
+    for (const { reply } of answers) this.#noteGrant(reply, campaign);
     if (!isPreVote) this.#noteObstacles(campaign, answers);
     const ballots = entryOf(this.#ballots, campaign, () => new Map<string, VoteOutcome>());
     if (!isPreVote && !campaign.skipsOwnVote) this.#votedFor.set(`${term} ${node}`, node);
@@ -125,6 +113,28 @@ export class ElectionState {
       if (vote === "granted" && !isPreVote) this.#votedFor.set(`${term} ${source}`, node);
       addBallot(ballots, message);
     }
+  }
+
+  #applyChange({ node, before, after, record }: ChangeRecord): void {
+    this.#lastRecords.set(node, record);
+    this.#cluster = undefined;
+
+    if (after === undefined) {
+      this.#nodes.delete(node);
+    } else {
+      this.#nodes.set(node, after);
+    }
+
+    const { term, votedFor, lastLogIndex, lastLogTerm } = after?.raft ?? {};
+    if (votedFor) this.#votedFor.set(`${term} ${node}`, votedFor);
+    this.logs.set(node, positionOf(lastLogIndex, lastLogTerm));
+
+    if (after === undefined || after.isInactive || !isCandidate(after)) {
+      this.#running.delete(node);
+    }
+
+    if (after === undefined || after.isInactive) this.#grants.delete(node);
+    if (after?.deposedBy && before?.role === "leader") this.#showDeposer(after.deposedBy);
   }
 
   /** A deposal is told first, so the report of the higher term may belong to a later step. */
@@ -145,6 +155,29 @@ export class ElectionState {
     const { raft: _, ...known } = node;
     this.#nodes.set(source, { ...known, isInactive: false, role: "unknown", flags: ["running"] });
     this.#cluster = undefined;
+  }
+
+  /** A voter that grants its vote in a later term has entered that term, and stands no more. */
+  #noteGrant({ source, vote, term }: MessageRecord, campaign: Campaign): void {
+    if (vote !== "granted" || campaign.isPreVote || !term || term !== campaign.term) return;
+    if (term <= (this.#grants.get(source)?.term ?? 0)) return;
+    this.#grants.set(source, { term, votedFor: campaign.node });
+    this.#cluster = undefined;
+    if ((this.#running.get(source)?.term ?? term) < term) this.#running.delete(source);
+  }
+
+  #withGrant(node: ClusterNode): ClusterNode {
+    const grant = this.#grants.get(node.uuid);
+    if (!grant || node.isInactive || (node.raft?.term ?? Infinity) >= grant.term) return node;
+    const role = followsLeader(node.role) ? node.role : "follower";
+    return { ...node, role, raft: { ...node.raft, ...grant } };
+  }
+
+  /** The terms that the voters have reported so far. */
+  get reportedTerms(): ReadonlyMap<string, number | undefined> {
+    return new Map(
+      [...this.#grants.keys()].map((uuid) => [uuid, this.#nodes.get(uuid)?.raft?.term]),
+    );
   }
 
   #noteObstacles(campaign: Campaign, answers: readonly VoteAnswer[]): void {
@@ -175,13 +208,15 @@ export class ElectionState {
 
   /** The cluster after the steps so far. It is the same object until a member changes. */
   get cluster(): Cluster {
+    if (this.#cluster) return this.#cluster;
     const { origin, nextOrder, voterChange } = this.#base;
     // The base is today's cluster, whose voters may have changed after this election.
     const end = this.records.win ?? this.records.changes.at(-1);
+    const nodes = new Map([...this.#nodes].map(([uuid, node]) => [uuid, this.#withGrant(node)]));
 
-    this.#cluster ??= {
-      nodes: new Map(this.#nodes),
-      counts: countVoters(this.#nodes.values()),
+    this.#cluster = {
+      nodes,
+      counts: countVoters(nodes.values()),
       isDescribed: true,
       nextOrder,
       ...(origin && { origin }),
@@ -255,11 +290,12 @@ export class ElectionState {
     return counts.listed > 0 && ![undefined, ...(this.byTerm.get(term) ?? [])].some(mayWin);
   }
 
-  tally(campaign: Campaign): VoteTally | undefined {
+  /** `late` are voters whose votes came after the win. */
+  tally(campaign: Campaign, late: readonly string[] = []): VoteTally | undefined {
     if (!this.hasVotes || this.#mayHideGrants || mayMixElections(campaign)) return undefined;
     return tallyOf(
       campaign,
-      this.#ballots.get(campaign) ?? [],
+      [...(this.#ballots.get(campaign) ?? []), ...late.map((uuid) => [uuid, "granted"] as const)],
       this.cluster,
       this.#eventLog,
       this.#won === campaign,

@@ -171,10 +171,11 @@ function tellWin(win: Single, { state, nameOf }: WordingContext): Beat {
   );
   const came = `${listNames(late, nameOf)} voted for it too.`;
   const isTold = tally?.fraction !== undefined && tally.granted > 1;
+  const whole = isTold && win.draft.campaign && state.tally(win.draft.campaign, late);
 
   return beatOf(win, win, {
     cluster: { ...cluster, nodes },
-    tallies,
+    tallies: whole ? [whole] : tallies,
     explanation: isTold ? (late.length > 0 ? came : "") : explanation,
     messages: win.draft.campaign ? state.firstCalls(winner, at) : [],
   });

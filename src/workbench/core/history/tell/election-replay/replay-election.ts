@@ -30,6 +30,7 @@ import { findAsides } from "./asides.ts";
 import { type Beat, type Single, mergeBeats, withParts } from "./beats.ts";
 import { findCampaigns } from "./campaigns.ts";
 import { type StepDraft, orderSteps, withDeposerFirst, withLossFirst } from "./causal-order.ts";
+import { withDeposingStep } from "./deposing-step.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import type { Election } from "../../explain/index.ts";
 import { foldPhase } from "./folded-steps.ts";
@@ -101,7 +102,7 @@ export function replayElection(
   const { steps, folded, rounds } = createSteps(drafts, shown, isAside, makeStep, context);
   const leftOut = all.length - shown.length;
 
-  return {
+  const replay: ElectionReplay = {
     type: "election",
     span,
     clusterBefore,
@@ -118,6 +119,7 @@ export function replayElection(
         ? [`After single step ${FIRST_STEPS}, ${countOf(leftOut, "step")} are left out.`]
         : [],
   };
+  return withDeposingStep(replay, nameOf);
 }
 
 /**
@@ -263,6 +265,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
     }),
     ...(answers.length === 1 && waited >= 0 && { waited }),
     cluster: context.state.cluster,
+    linkTerms: context.state.reportedTerms,
     changes: changes
       .filter(
         ({ before, after }, n) => (n === 0 && kind !== "answer") || before?.role !== after?.role,

@@ -27,6 +27,7 @@ import {
   hasElectionTimer,
 } from "../../../../../viewer/core/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
+import { withStepBefore } from "./added-step.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import type { TimerRace, KnownTimer } from "../../../../../viewer/core/picture/overlays/index.ts";
 
@@ -100,7 +101,7 @@ function insertStep(
   nameOf: NameOfUuid,
   fold: (step: ReplayStep, request: ReplayStep) => readonly ReplayStep[],
 ): ElectionReplay {
-  const { steps, folded, sections, clusterBefore } = replay;
+  const { steps, folded, clusterBefore } = replay;
   for (const [place, request] of folded.entries()) {
     const [first] = request.parts ?? [];
     if (first === undefined || candidateIn(first) !== candidateIn(request)) continue;
@@ -108,17 +109,7 @@ function insertStep(
     const index = steps.indexOf(first);
     const before = steps[index - 1] ?? folded[place - 1] ?? { cluster: clusterBefore, tallies: [] };
     const step = createTimerStep(before, first, describe, nameOf);
-    if (step === undefined) continue;
-
-    return {
-      ...replay,
-      steps: steps.toSpliced(index, 0, step),
-      folded: folded.toSpliced(place, 1, ...fold(step, request)),
-      sections: sections.map((each) => ({
-        ...each,
-        first: each.first + Number(each.first >= Math.max(1, index)),
-      })),
-    };
+    if (step !== undefined) return withStepBefore(replay, place, step, fold(step, request));
   }
 
   return replay;

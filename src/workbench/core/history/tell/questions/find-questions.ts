@@ -165,9 +165,16 @@ function askNewVote({ replay, index, step, before }: Place): Question | undefine
   if (!roles.has("candidate") || roles.has("leader")) return undefined;
 
   const voters = grants.flatMap(({ source, target }) => {
-    const { raft } = before.cluster.nodes.get(source) ?? {};
+    const { raft, role } = before.cluster.nodes.get(source) ?? {};
     const isInLaterTerm = step.cluster.nodes.get(source)?.raft?.term === laterTerm;
-    const hasVoted = raft?.term === term && Boolean(raft.votedFor);
+    // A candidate's own vote is in its ring, and may be reported only after its role.
+    const hasOwnVote = before.tallies.some(
+      (tally) =>
+        tally.candidate === source &&
+        tally.term === term &&
+        tally.ballots.some(({ voter, vote }) => voter === source && vote === "granted"),
+    );
+    const hasVoted = raft?.term === term && (raft.votedFor || (role === "candidate" && hasOwnVote));
     return target === candidate && hasVoted && isInLaterTerm ? source : [];
   });
   if (voters.length === 0) return undefined;
@@ -182,7 +189,11 @@ function askHigherTerm({ replay, index, step, before }: Place): Question | undef
   const isDeposed = followsLeader(step.cluster.nodes.get(leader)?.role);
   if (!deposedBy || !isDeposed || deposedBy.term <= (ownTerm ?? Infinity)) return undefined;
 
+  // The class must see the reply: a request with that term deposes no leader of pfsd.
   const { uuid: member, term } = deposedBy;
+  const [reply] = before.messages;
+  if (!reply?.isReply || reply.source !== member || reply.target !== leader) return undefined;
+
   const place = { over: index - 1, answeredIn: index };
   return { kind: "higher term", leader, member, term, answer: "no", ...place };
 }

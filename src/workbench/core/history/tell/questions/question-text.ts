@@ -73,9 +73,8 @@ export function wordQuestion(
     };
   }
 
-  const { member, term, leader } = question;
   return {
-    asked: `${nameOf(member)} answers with term ${term}. May ${nameOf(leader)} go on leading?`,
+    asked: `May ${nameOf(question.leader)} go on leading?`,
     answer: "No.",
     reason: "A higher term deposes a leader.",
   };
