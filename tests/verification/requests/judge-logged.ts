@@ -1,9 +1,15 @@
-/** Holds the sum of a burst, and what is said of an entry with two terms, against the true entries. */
+/**
+ * Holds the sum of a burst, and what is said of an uncommitted entry or one with two terms, against
+ * the true entries.
+ */
 import { sumUpBurst } from "../../../src/workbench/app/clicker/burst-step.ts";
 import { StopFinder } from "../../../src/workbench/app/clicker/stops.ts";
 import { logInView } from "../../../src/workbench/app/replicated-log/log-in-view.ts";
+import { findDrawnWrite } from "../../../src/workbench/app/slow-motion/index.ts";
+import { type Session, situationInView } from "../../../src/workbench/app/store/index.ts";
+import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
+import { describeWaitingWrite } from "../../../src/workbench/app/summary/write-summary.ts";
 import { writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
-import type { Session } from "../../../src/workbench/app/store/index.ts";
 import { instant } from "../../../src/viewer/core/base/index.ts";
 import { BURST_PAUSE_MS } from "../../../src/workbench/core/history/detect/replicated-log/index.ts";
 import type { EntryId } from "../../../src/workbench/core/stream/replicated-log/index.ts";
@@ -55,6 +61,11 @@ export const LOGGED_CLAIMS: Readonly<Record<string, Claim>> = {
     holds: (trial, told, [, first = 0, last = 0]) =>
       entriesIn(trial, told, first, last).every(({ committedAt }) => committedAt <= told.at),
   },
+  "not yet committed": {
+    words: /entry \d+.*not yet committed/,
+    holds: (trial, told, [index]) => index === told.entry?.index && isOpenWrite(trial, told),
+  },
+  "can't commit": { words: /but can't commit it/, holds: isOpenWrite },
   "same entry": {
     words: /Entry \d+ is the same under terms [^:]+/,
     holds: (trial, { at }, [index = 0, ...terms]) =>
@@ -89,7 +100,17 @@ export function readLogged({ stream, entries, moments }: LoggedTrial): readonly 
     while (open[0] && at - open[0].at >= TALK_MS) {
       const { entry } = open.shift()!;
       told.push({ text: sumOf(live, entry, finder.endOfBurst(entry)), at, entry });
+
+      const takenAt = replicatedLogOf(live).write(entry)?.appended?.at ?? instant(0);
+      const drawn = findDrawnWrite(live, takenAt);
+      if (drawn?.entry) {
+        told.push({ text: `${drawn.lead} ${drawn.rest}`, at: takenAt, entry: drawn.entry });
+      }
     }
+
+    const state = store.getState();
+    const waiting = describeWaitingWrite(state, situationInView(state, instant(at)));
+    if (waiting) told.push({ text: waiting.words, at, entry: waiting.entry });
 
     if (!moments || at % DELAY_MS !== 0) continue;
     told.push({ text: logInView(store.getState())?.caption?.rest ?? "", at });
@@ -128,6 +149,15 @@ function sumOf(session: Session, entry: EntryId, last: number): string {
   const end = writeReplayOf(session, { ...entry, index: last })?.steps.at(-1);
   const sum = replay && end && sumUpBurst(replay, last, end, session.journal.observer.cluster);
   return sum ? `${sum.headline} ${sum.explanation}` : "";
+}
+
+/** Whether the entry is a client's write that no leader had committed. */
+function isOpenWrite(trial: LoggedTrial, told: Told): boolean {
+  const index = told.entry?.index ?? 0;
+  const [entry] = entriesIn(trial, told, index, index);
+  // The simulator knows the kinds only of the entries that survive.
+  const isWrite = entry?.isWrite === true || entry?.committedAt === Infinity;
+  return isWrite && entry.committedAt > told.at - DELAY_MS;
 }
 
 function entriesIn(

@@ -1,12 +1,17 @@
-/** Reads what the page says of returns, and holds each claim against what the members really did. */
-import { returnReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
+/**
+ * Reads what the page says of returns, and of the members in the write that each had missed. It holds
+ * each claim against what the members really did.
+ */
+import { returnReplayOf, writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
 import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
 import { summarize } from "../../../src/workbench/app/summary/summarize.ts";
 import { buildStatusLine, connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
 import { type RaftNode, lastIndex } from "../../../src/classroom/core/raft/index.ts";
 import { instant } from "../../../src/viewer/core/base/index.ts";
+import type { Session } from "../../../src/workbench/app/store/index.ts";
+import { termInRuns } from "../../../src/workbench/core/stream/replicated-log/index.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
-import { nameOf } from "../faults/simulated-cluster.ts";
+import { STEP_MS, nameOf } from "../faults/simulated-cluster.ts";
 import type { HandledCall, Trial } from "./trial.ts";
 
 /** A sentence about the return of `member`, which took the time from `from` to `to`. */
@@ -25,6 +30,9 @@ interface Scene {
   readonly sent: readonly HandledCall[];
   readonly states: readonly RaftNode[];
   readonly wasAway: boolean;
+  /** Whether it was down or frozen lately, and whether it runs. */
+  readonly hasStopped: boolean;
+  readonly runs: boolean;
   /** The highest term that another member led. */
   readonly rivalTerm: number;
 }
@@ -35,13 +43,36 @@ type Claim = readonly [words: RegExp, isTrue: (scene: Scene, ...parts: string[])
 const DELAY_MS = 1_500;
 /** No fault of a trial, with the election after it, lasts longer. */
 const AWAY_MS = 45_000;
+/** An exporter notices within this time that a member has stopped. */
+const NOTICED_MS = 5_000;
 const LOOK_EVERY_MS = 1_000;
 
 const ENTRIES = String.raw`entr(?:y|ies) (\d+)(?:–(\d+))?`;
 const words = (pattern: string): RegExp => new RegExp(pattern.replace("ENTRIES", ENTRIES));
 
 export const CLAIMS: Readonly<Record<string, Claim>> = {
-  back: [/^(\S+) is back/, ({ member, wasAway }, name) => name === member && wasAway],
+  back: [
+    /^(\S+) is (?:back|heard from)/,
+    ({ member, wasAway, runs }, name) => name === member && wasAway && runs,
+  ],
+  gone: [
+    /^(\S+) (?:goes down|is frozen|does not answer)/,
+    ({ member, hasStopped }, name) => name === member && hasStopped,
+  ],
+  "lost the lead": [
+    /^(\S+) (?:is deposed|steps down|is a (?:pre-)?candidate)/,
+    ({ member, states }, name) =>
+      name === member &&
+      states[0]?.role === "leader" &&
+      states.some(({ role }) => role !== "leader"),
+  ],
+  "higher term": [
+    /(\S+) answered it with the higher term (\d+)/,
+    ({ sent }, name, term) =>
+      sent.some(
+        (each) => each.member === name && each.after.term === +term && each.call.term < +term,
+      ),
+  ],
   lacks: [
     words("lacks ENTRIES"),
     ({ received }, first) => received.some(({ before }) => lastIndex(before.log) === +first - 1),
@@ -102,7 +133,7 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
       ),
   ],
   "still calls": [
-    /still calls as leader of term (\d+)/,
+    /still calls as leader(?: of|, in) term (\d+)/,
     ({ sent, rivalTerm }, term) =>
       rivalTerm > +term && sent.some(({ call }) => call.term === +term),
   ],
@@ -161,7 +192,27 @@ export function readReturns({ stream, lengthMs }: Trial): readonly Told[] {
     if (span) told.set(`${returnedAt}`, { ...span, text: `${lead} ${rest}` });
   }
 
-  return [...told.values()];
+  return [...told.values(), ...readMemberNews(live)];
+}
+
+/** The steps about members, in the last write of each term and in those that a catch-up brought. */
+function readMemberNews(session: Session): readonly Told[] {
+  const history = replicatedLogOf(session);
+  const now = session.liveTime();
+  const { members, committed } = history.logsAt(now);
+  const lost = [...members.values()].flatMap(({ overwritten = [] }) => overwritten);
+  const missed = history.returnsUntil(now).flatMap((found) => {
+    const index = found.type === "catch-up" ? found.accepted.end + 1 : 0;
+    return { index, term: termInRuns(committed, index) ?? 0 };
+  });
+
+  return [...missed, ...[...committed, ...lost].map(({ last, term }) => ({ index: last, term }))]
+    .flatMap((entry) => writeReplayOf(session, entry)?.steps ?? [])
+    .filter(({ kind, write }) => kind === "role" && write?.won === undefined)
+    .map(({ headline, explanation, at }) => {
+      const member = headline.split(" ")[0]!.replace("node-", "n");
+      return { text: `${headline} ${explanation}`, member, from: at, to: at + STEP_MS };
+    });
 }
 
 /** Returns the kinds of the claims that were read, and the false ones. */
@@ -200,6 +251,8 @@ function sceneOf({ calls, steps }: Trial, { member, from, to }: Told): Scene {
     sent: during.filter(({ leader }) => leader === member),
     states: own(from - DELAY_MS).map(({ raft }) => raft),
     wasAway: own(from - AWAY_MS).some(({ status }) => status !== "running"),
+    hasStopped: own(from - NOTICED_MS).some(({ status }) => status !== "running"),
+    runs: own(from - DELAY_MS).some(({ status }) => status === "running"),
     rivalTerm: Math.max(0, ...rivals.map(({ raft }) => raft.term)),
   };
 }

@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import { type AppState, isAsking } from "../store/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
-import { setWaitsForClicker } from "../ui/projector.ts";
+import { noticeInView, setWaitsForClicker } from "../ui/projector.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { statusLineText } from "../ui/status/status-line.text.ts";
 import { useStatusLine } from "../ui/use-status-line.ts";
@@ -13,7 +13,7 @@ import type { Clicker } from "./clicker.ts";
 import type { Stop } from "./stops.ts";
 
 export function ClickerSwitch({ isOn, children }: { isOn: boolean; children: ReactNode }) {
-  const notice = useAppStore((state) => state.notice);
+  const notice = useAppStore(noticeInView);
   return (
     <section className="clicker line" aria-label={text.section}>
       <Button

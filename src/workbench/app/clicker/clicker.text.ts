@@ -13,7 +13,7 @@ export const clickerText = {
   burstOfEntries: (first: number, last: number) =>
     `${last - first + 1} entries, ${first} to ${last}`,
   burstOutcome: "They were committed in one burst.",
-  noNext: "Nothing new has happened.",
+  noNext: "There is no next step yet.",
   onlyButton: "Only the button opens what has waited.",
   noPrevious: "There is no earlier step.",
   ignoresF5: "F5 is off, since clickers send it.",

@@ -178,6 +178,7 @@ export class Clicker {
     const last = this.#finder?.endOfBurst(entry) ?? entry.index;
     const isSummedUp = steps[step]?.write?.entry.index !== entry.index;
     if (step < steps.length - 1 || last === entry.index || isSummedUp) return;
+    if (this.stops.getState().shown.at(-1)?.type === "waiting write") return;
 
     withWrites(this.#store, ({ writeReplayOf }) => {
       const end = writeReplayOf(session, { ...entry, index: last })?.steps.at(-1);
@@ -197,9 +198,17 @@ export class Clicker {
   #open(stop: Stop, end: "first" | "last"): void {
     const store = this.#store;
     const pause = (): void => {
-      const { slowMotion, showStep } = store.getState();
+      const { slowMotion, replaceReplay, showStep } = store.getState();
       if (slowMotion === undefined || !isReplayOf(stop, slowMotion)) return;
-      showStep(end === "first" ? 0 : slowMotion.replay.steps.length - 1);
+
+      let { steps } = slowMotion.replay;
+      if (stop.type === "waiting write") {
+        // What comes later belongs to later stops.
+        steps = steps.filter(({ at }) => at <= stop.at);
+        replaceReplay({ ...slowMotion.replay, steps, isComplete: true });
+      }
+
+      showStep(end === "first" ? this.#firstStepOf(stop, slowMotion) : steps.length - 1);
     };
 
     if (stop.type === "election") {
@@ -220,6 +229,18 @@ export class Clicker {
         pause();
       });
     }
+  }
+
+  /** A write that the class has seen waiting goes on from the time of the stop before. */
+  #firstStepOf(stop: Stop, slowMotion: SlowMotion): number {
+    const earlier = this.stops.getState().shown.filter((each) => each !== stop);
+    if (!earlier.some((each) => each.type === "waiting write" && isReplayOf(each, slowMotion))) {
+      return 0;
+    }
+
+    const since = earlier.at(-1)?.at ?? 0;
+    const step = slowMotion.replay.steps.findIndex(({ at }) => at >= since);
+    return Math.max(0, step);
   }
 
   #resume(): void {

@@ -97,6 +97,16 @@ test("each chapter has one question, which the next click answers", () => {
   ]);
 });
 
+test("the late commit says who comes back, and why its leader changes", () => {
+  const first = screens.findIndex(({ said }) => said.endsWith("That is not a majority."));
+  expect(screens.slice(first + 1, first + 4).map(({ said }) => said)).toEqual([
+    "host-5 is back.",
+    "host-1 is deposed. host-5 answered it with the higher term 12.",
+    expect.stringMatching(/^host-2 \w+ term 15 with it/),
+  ]);
+  expect(timeOf(/host-1 stops-sending reply-term=12/, "18:17")).toMatch(/^18:17:35/);
+});
+
 // The simulator's leaders append a no-op, so no generated lecture has this answer.
 test("host-2 really had Q on three members for 100 s without committing it", () => {
   expect(timeOf(/host-5 append index=13/)).toMatch(/^18:17:49/);

@@ -4,18 +4,25 @@
  * - An election is a stop once it has a winner. So failed rounds, and the campaigns of a minority,
  *   are none of their own.
  * - A client's write is a stop once it is committed, unless it continues a burst.
+ * - A write that has waited `LATE_COMMIT_MS` for its commit is a stop then, and again at its end.
  * - A lost write is a stop once it is overwritten, and conflicts with a committed entry.
  * - If the source reports no log, a write request is a stop once the leader's calls follow it,
  *   unless it continues a burst.
- * - A return is a stop once it is complete. Followers that catch up together are one stop.
+ * - A return is a stop once it is complete. Followers that catch up together are one stop. One
+ *   that comes during an election is left to that election, whose replay begins before it.
  *
  * Entries are stops only while the logs are drawn as cells, which those of a busy cluster are not.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "../../../viewer/core/base/index.ts";
 import { BURST_PAUSE_MS } from "../../core/history/detect/replicated-log/index.ts";
 import { type Election, wasWatched } from "../../core/history/explain/index.ts";
 import { LATE_REPORT_MS } from "../../../viewer/core/protocol/index.ts";
-import type { EntryId, TermRun, WriteFacts } from "../../core/stream/replicated-log/index.ts";
+import {
+  type EntryId,
+  LATE_COMMIT_MS,
+  type TermRun,
+  type WriteFacts,
+} from "../../core/stream/replicated-log/index.ts";
 import {
   findRecentBurst,
   isClientWrite,
@@ -31,7 +38,13 @@ export type Stop =
   | { readonly type: "election"; readonly at: Instant; readonly election: Election }
   | { readonly type: "request"; readonly at: Instant }
   | { readonly type: "return"; readonly at: Instant; readonly member: string }
-  | { readonly type: "write" | "lost write"; readonly at: Instant; readonly entry: EntryId };
+  | WriteStop;
+
+interface WriteStop {
+  readonly type: "write" | "waiting write" | "lost write";
+  readonly at: Instant;
+  readonly entry: EntryId;
+}
 
 /** A write is looked for among this many entries, since a no-op or a new member may come first. */
 const TRIED_ENTRIES = 4;
@@ -47,6 +60,8 @@ export class StopFinder {
   readonly #since: Instant;
   readonly #wins: Election[] = [];
   readonly #termsWithLoss = new Set<number>();
+  /** The index of each term's last write that was found waiting. */
+  readonly #waited = new Map<number, number>();
   #commitIndex: number;
   /** When the newest write was committed. */
   #lastCommit: CommitTime = { at: -Infinity };
@@ -69,10 +84,12 @@ export class StopFinder {
   /** The stops up to `now` that no earlier call has returned, the oldest first. */
   take(session: Session, now: Instant): readonly Stop[] {
     const writes = [
+      // A return comes before the commit that the same reply brings about.
+      ...this.#takeReturns(session, now),
+      ...this.#takeWaiting(session, now),
       ...this.#takeLoss(session, now),
       ...this.#takeCommit(session, now),
       ...this.#takeRequest(session, now),
-      ...this.#takeReturns(session, now),
     ];
     return [...this.#takeElections(session, now), ...writes].toSorted((a, b) => a.at - b.at);
   }
@@ -133,6 +150,29 @@ export class StopFinder {
     return isStop ? [stopOf("write", write, at)] : [];
   }
 
+  /** Later writes wait behind a term's first uncommitted one, so only that is a stop. */
+  #takeWaiting(session: Session, now: Instant): readonly Stop[] {
+    const view = replicatedLogOf(session).viewAt(now);
+    if (view.type !== "cells") return [];
+
+    return [...view.members.values()].flatMap(({ runs }) => {
+      const run = runs.at(-1);
+      const done = view.committed.find(({ term }) => term === run?.term)?.last ?? 0;
+      if (run === undefined || (this.#waited.get(run.term) ?? 0) > done) return [];
+
+      const write = findWrite(session, run, done + 1);
+      const at = instant((write?.appended?.at ?? Infinity) + LATE_COMMIT_MS);
+      if (write === undefined || at > now) return [];
+      this.#waited.set(write.term, write.index);
+
+      // An election that came meanwhile has been a stop, and the write's would go back before it.
+      const isOvertaken = [write.committed, ...write.leaders.values()].some(
+        (each) => each && each.at <= at && each.at > at - LATE_COMMIT_MS,
+      );
+      return at > this.#since && !isOvertaken ? [stopOf("waiting write", write, at)] : [];
+    });
+  }
+
   /** Extends the latest burst, if it ends at `before`, to the last committed entry of its term. */
   #extendBurst(before: number, lastOfTerm: (term: number) => number | undefined): void {
     const burst = this.#bursts.at(-1);
@@ -151,12 +191,20 @@ export class StopFinder {
 
   #takeReturns(session: Session, now: Instant): readonly Stop[] {
     const history = replicatedLogOf(session);
-    return history.returnsUntil(now).flatMap(({ type, at, member }): readonly Stop[] => {
-      if (at <= this.#lastReturn.at) return [];
+    return history.returnsUntil(now).flatMap((found): readonly Stop[] => {
+      const { type, at, member, isChallenged } = found;
+      // It takes a moment to show whether a challenge has begun an election.
+      if (at <= this.#lastReturn.at || (isChallenged && now - at < LATE_REPORT_MS)) return [];
+
+      const isInElection =
+        isChallenged &&
+        sessionElections(session).some(
+          ({ from, to = Infinity }) => from <= at + LATE_REPORT_MS && at < to,
+        );
 
       const { stopAt } = this.#lastReturn;
       const isAlike = type === "catch-up" && at - stopAt < BURST_PAUSE_MS;
-      const isStop = !isAlike && history.viewAt(now).type === "cells";
+      const isStop = !isAlike && !isInElection && history.viewAt(now).type === "cells";
       this.#lastReturn = { at, stopAt: isStop ? at : stopAt };
       return isStop ? [{ type: "return", at, member }] : [];
     });
@@ -190,7 +238,7 @@ export function isSameWin(one: Election, other: Election): boolean {
   return Math.abs((one.to ?? Infinity) - (other.to ?? Infinity)) < LATE_REPORT_MS;
 }
 
-function stopOf(type: "write" | "lost write", { index, term }: EntryId, at: Instant): Stop {
+function stopOf(type: WriteStop["type"], { index, term }: EntryId, at: Instant): Stop {
   return { type, at, entry: { index, term } };
 }
 

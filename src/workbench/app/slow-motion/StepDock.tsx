@@ -4,6 +4,7 @@ import { PLAYBACK_KEYS, SEEK_KEYS, SLOW_MOTION_KEYS } from "../keys/keys.ts";
 import { STEPPER } from "../../../viewer/app/input/double-click.ts";
 import { Button, Icon, IconButton, StepDots } from "../ui/controls/index.ts";
 import { TEXT_FIELDS, useKeys, usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
+import { noticeInView } from "../ui/projector.ts";
 import { type SlowMotion, instantFormat, wordedReplay } from "../store/index.ts";
 import { ELECTION_SAMPLE, PARTITION_SAMPLE, isSample } from "./samples.ts";
 import { foldingOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
@@ -159,7 +160,7 @@ function Progress({ replay, step, count }: SlowMotion & { count: number }) {
   const isSimulation = useAppStore(({ simulation }) => simulation !== undefined);
   const format = useAppStore(instantFormat);
   // The share panel shows the notice itself.
-  const notice = useAppStore((state) => (state.isSharing ? undefined : state.notice));
+  const notice = useAppStore((state) => (state.isSharing ? undefined : noticeInView(state)));
   const waited = steps[step]?.waited;
   const single = steps[step]?.parts ? -1 : (unfoldedStepIndex({ replay, step }) ?? -1);
   const section =

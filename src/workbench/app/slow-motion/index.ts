@@ -8,7 +8,7 @@ export {
   sharedElection,
 } from "./WatchButton.tsx";
 export { followReplayLinks, sharedReplayParameters, whenRead } from "./replay-links.ts";
-export { findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
+export { findDrawnWrite, findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
 export { findLastRequest, findRecentBurst, requestReplayOf } from "./requests.ts";
 export { watchReturn } from "./returns.ts";
 export { isLecture, linkedSample } from "./samples.ts";

@@ -21,7 +21,9 @@ test("a copy from the next leader comes after its election, and commits nothing"
   expect(told).toMatchInlineSnapshot(`
     [
       "0 s: host-3 appends write P as entry 26. It is not committed yet.",
+      "1 s: host-5 does not answer. ",
       "2 s: It reaches host-2: two of five. That is not a majority.",
+      "22 s: host-5 is back. ",
       "28 s: host-3 is refused, and must step down. host-5 is in a newer term.",
       "43 s: ${toldStep("host-2", { term: 67 })} with it. A leader keeps all of its entries.",
       "46 s: It reaches three of five. Copies alone don't commit an earlier term’s entry.",

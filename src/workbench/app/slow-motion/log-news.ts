@@ -3,7 +3,7 @@
  * was lost, a write that was committed late, or a snapshot that was sent to a member. It also finds
  * the last write of a quiet cluster.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "../../../viewer/core/base/index.ts";
 import type { Incident } from "../../core/history/detect/incidents/index.ts";
 import { stopsWrites } from "../../core/stream/analysis/index.ts";
 import {
@@ -16,6 +16,7 @@ import {
   describeLateCommit,
   describeLoss,
   describeSnapshot,
+  describeTaking,
   nameIn,
 } from "../../core/stream/replicated-log/index.ts";
 import { type Session, sessionHistory } from "../store/index.ts";
@@ -67,6 +68,24 @@ export function findLastWrite(session: Session, now: Instant): LogNews | undefin
 
   const nameOf = memberNames(session, session.journal.observer.cluster);
   return { ...aboutWrites(writes), ...describeCommit(writes, first, nameOf) };
+}
+
+/**
+ * The sentence about a write that the leader has at the drawn moment `now`, and whose commit is
+ * about to be drawn. It begins as the one that follows, so only its last words will change.
+ */
+export function findDrawnWrite(session: Session, now: Instant): LogNews | undefined {
+  if (!session.journal.logTape.hasIndexes) return undefined;
+  const history = replicatedLogOf(session);
+  const burst = history.lastBurst(instant(now + LATE_COMMIT_MS));
+  const facts = burst && history.write(burst);
+  const { appended, committed } = facts ?? {};
+  if (!isSeenWrite(facts) || !appended || !committed) return undefined;
+  if (appended.at > now || committed.at <= now) return undefined;
+
+  const write = { ...facts, last: facts.index, at: appended.at };
+  const nameOf = memberNames(session, session.journal.observer.cluster);
+  return { ...aboutWrites(write), ...describeTaking(facts, nameOf, "not yet committed.") };
 }
 
 /** Whether the entry was seen to be appended, and its kind or a request shows it to be a write. */

@@ -107,12 +107,13 @@ function nameIn({ nodes, removed }: Cluster, uuid: string): string {
   return nameOf(node ?? { uuid, commonName: "" });
 }
 
-/** Why the cluster's health is not confirmed at that instant, if it isn't. */
+/** Why the cluster's health is not confirmed at that instant, if it isn't, and up to `until`. */
 export function ongoingDoubt(
   session: Session | undefined,
   at: Instant,
+  until?: number,
 ): MissingEvidence | undefined {
-  const doubt = session?.findings?.detectors.replication.doubts.shownAt(at);
+  const doubt = session?.findings?.detectors.replication.doubts.shownAt(at, until);
   if (session === undefined || doubt === undefined) return undefined;
   return wordDoubt(doubt, (uuid) => nameIn(session.journal.observer.cluster, uuid));
 }

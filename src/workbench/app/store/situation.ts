@@ -40,7 +40,8 @@ export function situationInView(state: AppState, now: Instant): Situation {
     return assessSituation(known, { at: lastConfirmedAt, grace, ongoing, watched, readClock });
   }
 
-  const doubt = ongoingDoubt(session, problemsTime(state, now));
+  // Heartbeats don't wait for the drawn moment, so the picture may show what has settled its doubt.
+  const doubt = ongoingDoubt(session, problemsTime(state, now), state.drawn?.until);
   const split = splitInView({ ...state, slowMotion: undefined });
   return assessSituation(cluster, { at: now, grace, ongoing, doubt, split, watched, readClock });
 }

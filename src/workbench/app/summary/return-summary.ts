@@ -43,9 +43,10 @@ export function describeReturn(state: AppState, { at: now, missing }: Situation)
 function wordReturn(found: MemberReturn, nameOf: (uuid: string) => string) {
   const who = `${nameOf(found.member)}${found.backAt === undefined ? "" : " is back, and"}`;
   if (found.type === "old leader") {
+    const { term, refused } = found;
     return {
       lead: `${who} follows ${nameOf(found.heard.call.leader)}.`,
-      rest: `It had still claimed to lead term ${found.term}.`,
+      rest: `It had still claimed to lead${(refused?.call.term ?? term) === term ? ` term ${term}` : ""}.`,
     };
   }
 

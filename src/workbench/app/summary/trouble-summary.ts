@@ -17,7 +17,7 @@ import {
   withCaveat,
 } from "./summary.text.ts";
 import { wordsOf } from "./wordings.ts";
-import { describeSplitWrites } from "./write-summary.ts";
+import { describeSplitWrites, describeWaitingWrite } from "./write-summary.ts";
 
 /**
  * The sentence about a network split. It is undefined if there is none, or if the source itself
@@ -83,8 +83,10 @@ export function describeTrouble(
   const candidate = trouble === "leaderless" && describeCandidate(state, situation);
   if (candidate) return { ...candidate, lead: sentences(cause, candidate.lead) };
 
+  const lead = text.headline(headline, remark);
   const reason = describeNewerLeader(state, situation) ?? cause;
-  return { lead: text.headline(headline, remark), rest: sentences(reason, outlook) };
+  const { words = outlook, entry } = describeWaitingWrite(state, situation) ?? {};
+  return { lead, rest: sentences(reason, words), ...(entry && { entry }) };
 }
 
 /** Where no terms tell two leaders apart, names the one that was seen to be elected beside the other. */

@@ -6,7 +6,13 @@ import type { Cluster } from "../../../viewer/core/cluster/index.ts";
 import { originTraits } from "../../../viewer/core/protocol/index.ts";
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
-import { type UncommittedWrite, findLastRequest, findLastWrite } from "../slow-motion/index.ts";
+import {
+  type UncommittedWrite,
+  findDrawnWrite,
+  findLastRequest,
+  findLastWrite,
+  findUncommittedWrite,
+} from "../slow-motion/index.ts";
 import type { AppState, Session } from "../store/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import type { LogSentence } from "./log-summary.ts";
@@ -26,7 +32,10 @@ export function describeWrite(
   const { session, cluster } = state;
   if (!session || line.alarm || line.problem || line.doubt) return undefined;
   if (originTraits(cluster.origin).isDemo) return undefined;
-  const found = findLastWrite(session, now) ?? findRequest(session, state, now);
+  const found =
+    (state.drawn && findDrawnWrite(session, now)) ??
+    findLastWrite(session, now) ??
+    findRequest(session, state, now);
   if (found === undefined) return undefined;
 
   const { at: newsAt, ...news } = found;
@@ -55,6 +64,22 @@ function findRequest(session: Session, { cluster, drawn }: AppState, now: Instan
   return { ...news, rest: "" };
 }
 
+/** Names the write that a leader has taken while too few members are up. */
+export function describeWaitingWrite(
+  { session }: AppState,
+  { kind, claimants: [leader], cluster, at }: Situation,
+) {
+  if (!session || !leader || kind !== "no-majority") return undefined;
+  const write = findUncommittedWrite(session, at, { minorityLeader: leader, working: undefined });
+  return (
+    write && { entry: write.entry, words: tookInVain(shortLabel(cluster, leader.uuid), write.name) }
+  );
+}
+
+function tookInVain(taker: string, name: string): string {
+  return `${taker} took ${name}, but can't commit it.`;
+}
+
 /**
  * Names the write that a leader without a majority has taken, and its rival once that is committed.
  * It is undefined while the rival is on its way, and for a demo.
@@ -68,7 +93,7 @@ export function describeSplitWrites(
   const taker = shortLabel(cluster, minorityLeader.uuid);
   // Until the others have a leader, a longer sentence would keep their voting off the screen.
   if (working === undefined) return `${taker} can't commit ${name}.`;
-  if (rival === undefined) return `${taker} took ${name}, but can't commit it.`;
+  if (rival === undefined) return tookInVain(taker, name);
   if (!rival.isCommitted) return undefined;
 
   const own = rival.name === name ? `its own ${name}` : name;

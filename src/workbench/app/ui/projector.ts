@@ -1,11 +1,20 @@
 /** Whether the page is on a projector. That is kept in the address, and holds for every screen. */
 import { useEffect, useSyncExternalStore } from "react";
 import { keepScreenAwake, readAddress, updateAddress } from "../browser/index.ts";
+import type { AppState } from "../store/index.ts";
 
 const listeners = new Set<() => void>();
 
 export function isProjected(): boolean {
   return readAddress().isProjected;
+}
+
+/** A notice that repeats the advice is for whoever runs the page, and not for a class. */
+export function noticeInView({
+  notice,
+  advice,
+}: Pick<AppState, "notice" | "advice">): string | undefined {
+  return notice !== undefined && notice === advice && isProjected() ? undefined : notice;
 }
 
 export function toggleProjector(): void {

@@ -2,6 +2,8 @@
 import { expect, test } from "vitest";
 import { type Stop, StopFinder } from "../../../../src/workbench/app/clicker/stops.ts";
 import { instant } from "../../../../src/viewer/core/base/index.ts";
+import { LATE_REPORT_MS } from "../../../../src/viewer/core/protocol/index.ts";
+import { WARM_UP_MS } from "../views/trace.ts";
 import { type Lecture, drawLecture, drawPlainLecture } from "./lecture.ts";
 import { play } from "./play.ts";
 import { ViewedPage } from "./surfaces.ts";
@@ -34,7 +36,12 @@ test.for(SEEDS)("lecture %d stops once at each win, and at writes with their tru
   );
   expect(winners).toEqual(trueWinners);
 
-  const ofWrites = stops.filter((stop) => "entry" in stop);
+  const ofEntries = stops.filter((stop) => "entry" in stop);
+  for (const { at, entry } of ofEntries.filter(({ type }) => type === "waiting write")) {
+    expect(writes!.of(entry)!.committedAt - WARM_UP_MS).toBeGreaterThan(at - LATE_REPORT_MS);
+  }
+
+  const ofWrites = ofEntries.filter(({ type }) => type !== "waiting write");
   const trueFates = ofWrites.map(({ entry }) =>
     writes!.of(entry)!.committedAt < Infinity ? "write" : "lost write",
   );

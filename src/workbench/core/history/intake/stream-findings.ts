@@ -179,7 +179,11 @@ export class StreamFindings {
       this.#scanNowIfOpen(at, FEW_NODES);
     }
 
-    if (at >= this.#nextScanAt) this.scan(at);
+    // The picture shows at once that a member has answered, so the words must not say otherwise.
+    const sender = message.type === "event" ? message.source : undefined;
+    const isAwaited = sender !== undefined && this.detectors.replication.doubts.awaits(sender);
+    const isFew = this.#observer.known.nodes.size <= FEW_NODES;
+    if (at >= this.#nextScanAt || (isAwaited && isFew)) this.scan(at);
   }
 
   /** While the reader is behind, nothing is inferred: a missing answer may be waiting to be read. */

@@ -36,6 +36,7 @@ export { type Sentence, commitSentence, share, whyEarlierTermWaits } from "./com
 export {
   commitMs,
   describeCommit,
+  describeTaking,
   describeLateCommit,
   describeLoss,
   describeReplacement,

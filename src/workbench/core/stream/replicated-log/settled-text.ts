@@ -27,11 +27,16 @@ export function describeCommit(
     return { lead: `${capital(rangeOf(index, last))} were written,`, rest: "and are committed." };
   }
 
+  const ms = commitMs(facts);
+  const fate = ms ? `committed in ${formatDuration(duration(ms))}.` : "and it is committed.";
+  return describeTaking(facts, nameOf, fate);
+}
+
+/** Says who took a write, and ends with its `fate`. */
+export function describeTaking(facts: WriteFacts, nameOf: (uuid: string) => string, fate: string) {
   const { request, leader } = facts;
   const entry = entryWithValue(facts);
-  const ms = commitMs(facts);
   const taker = leader === undefined ? undefined : nameOf(leader);
-  const fate = ms ? `committed in ${formatDuration(duration(ms))}.` : "and it is committed.";
   return request
     ? {
         lead: `${nameOf(request.member)} passed a write to ${taker ?? "the leader"}:`,

@@ -152,6 +152,8 @@ interface Return {
   readonly at: Instant;
   /** When the member was reported again, if it had been down or unreachable. */
   readonly backAt: Instant | undefined;
+  /** Another member was already in a later term than the leader. */
+  readonly isChallenged: boolean;
 }
 
 /** A follower gets the entries that it has missed. */
