@@ -18,6 +18,7 @@ function watch(url: string): GraphModel {
     selection: {
       selected: () => useViewer.getState().selected,
       select: (selected) => useViewer.setState({ selected }),
+      clickBesideNodes: () => useViewer.setState({ selected: undefined }),
     },
   };
 }

@@ -3,7 +3,7 @@ import { type HTMLAttributes, useCallback, useId } from "react";
 
 interface CanvasProps<Mounted> extends HTMLAttributes<HTMLDivElement> {
   mount: (host: HTMLElement) => Mounted;
-  onMounted: (mounted: Mounted | undefined) => void;
+  onMounted?: (mounted: Mounted | undefined) => void;
 }
 
 /**
@@ -17,9 +17,9 @@ export function Canvas<Mounted extends { close(): void }>(props: CanvasProps<Mou
   const attach = useCallback(
     (host: HTMLDivElement) => {
       const mounted = mount(host);
-      onMounted(mounted);
+      onMounted?.(mounted);
       return () => {
-        onMounted(undefined);
+        onMounted?.(undefined);
         mounted.close();
       };
     },

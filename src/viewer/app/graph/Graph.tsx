@@ -10,13 +10,11 @@ interface GraphProps extends HTMLAttributes<HTMLDivElement> {
   readonly onMounted?: (stage: Stage | undefined) => void;
 }
 
-const ignore = (): void => undefined;
-
 /**
  * Fills the nearest positioned element around it. `children` is the hint about keys. `model` and
  * `onMounted` must be stable, or each render would mount the graph again.
  */
-export function Graph({ model, onMounted = ignore, ...more }: GraphProps) {
+export function Graph({ model, ...more }: GraphProps) {
   const mount = useCallback((host: HTMLElement) => mountStage(host, model), [model]);
-  return <Canvas className="stage-host" mount={mount} onMounted={onMounted} {...more} />;
+  return <Canvas className="stage-host" mount={mount} {...more} />;
 }

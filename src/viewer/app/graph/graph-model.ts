@@ -13,7 +13,7 @@ export interface GraphModel {
   /** The events to draw; undefined while there are none. */
   session(): GraphSession | undefined;
   /** What to draw in this frame. `mayWait` is false if nobody would see its packets fly. */
-  show(mayWait: boolean): Shown;
+  show(mayWait: boolean, session: GraphSession): Shown;
   /** Calls `redraw` whenever the picture may have changed, until the result is called. */
   subscribe(redraw: () => void, stage: Stage): () => void;
   readonly selection: GraphSelection;
@@ -48,8 +48,8 @@ export interface GraphSession {
 export interface GraphSelection {
   selected(): string | undefined;
   select(uuid: string | undefined): void;
-  /** Handles a click beside the nodes, which may have hit a link. By default it deselects. */
-  clickBesideNodes?(link: NodePair | undefined): void;
+  /** Handles a click beside the nodes, which may have hit a link. */
+  clickBesideNodes(link: NodePair | undefined): void;
   offersLinks?(gesture: "click" | "hover"): boolean;
   /** Whether a single click shows the node's details. */
   inspectsOnClick?(): boolean;

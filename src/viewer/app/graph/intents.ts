@@ -168,7 +168,6 @@ function createSelectIntents(deps: IntentDeps, clicks: Clicks): SelectIntents {
       if (uuid === undefined) {
         // The second click of a double click would deselect a link again.
         if (isRepeatedClick()) return undefined;
-        if (selection.clickBesideNodes === undefined) return deselect();
         selection.clickBesideNodes(linkAt(at, "click"));
         return selection.leaveInspector?.();
       }

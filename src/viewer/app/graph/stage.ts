@@ -214,7 +214,7 @@ class CanvasStage implements Stage {
       animatesSweeps: isLive(session),
     };
 
-    const shown = this.#model.show(!reducedMotion && !document.hidden);
+    const shown = this.#model.show(!reducedMotion && !document.hidden, session);
     return this.#ensureStaged(session).compose(shown, surroundings, elapsedMs);
   }
 

@@ -1,5 +1,5 @@
 /** Connects the graph to the page's store. */
-import { type Instant, type NodePosition, requireValue } from "../../../viewer/core/base/index.ts";
+import type { Instant, NodePosition } from "../../../viewer/core/base/index.ts";
 import { readAddress } from "../browser/index.ts";
 import {
   type Actions,
@@ -38,12 +38,10 @@ export function createGraphModel(deps: ModelDeps): GraphModel {
 
   return {
     session: () => store.getState().session,
-    show(mayWait) {
-      const state = store.getState();
-      const session = requireValue(state.session, "the graph draws only a session");
+    show(mayWait, session: Session) {
       if (picture?.session !== session) picture = new SessionPicture(session);
       drawnAt = session.playheadTime();
-      return picture.show(state, mayWait);
+      return picture.show(store.getState(), mayWait);
     },
     subscribe(redraw, stage) {
       deps.onMounted(stage);
