@@ -56,7 +56,8 @@ async function expectElectionImage(page: Page): Promise<void> {
   expect(texts).toContain("node-1 went down: no leader for");
   expect(texts).toContain("node-3 and node-4 voted for it.");
   expect(texts).toContain("3/5");
-  expect(texts.match(/granted/g)?.length).toBeGreaterThanOrEqual(3);
+  // One of the arrows has the label, and the legend explains it.
+  expect(texts.match(/granted/g)).toHaveLength(2);
   expect(texts).toMatch(/refused/);
 }
 

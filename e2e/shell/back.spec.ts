@@ -6,7 +6,6 @@ import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.t
 import { lessonListText, lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { playgroundText } from "../../src/classroom/app/playground/playground.text.ts";
 import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { anyWin } from "../../tests/support/core/wins.ts";
 
 function screensOf(page: Page) {
   const list = page.getByRole("dialog", { name: lessonListText.title });
@@ -69,7 +68,7 @@ test("Back and closing both return to the watched cluster", async ({ plain, expo
     newSockets += 1;
   });
   await press(lessonListText.title, list);
-  await press(slowMotionText.sample.title, page.getByRole("heading", { name: anyWin() }));
+  await press(slowMotionText.sample.title, page.getByRole("heading", { name: "An election" }));
   await press(slowMotionText.backToLive, cluster);
   await expect(page).toHaveURL(watched);
   await press(lessonListText.title, list);

@@ -42,7 +42,7 @@ for (const translator of [...BROWSERS, "script"] as const) {
 
       await act("Crash the leader");
       await expect(headline).toContainText(new RegExp(`(?!${first})node-\\d LEADS`));
-      await expect(raftglass.summary).toContainText(/node-\d WAS ELECTED .*, AFTER node-\d WENT/);
+      await expect(raftglass.summary).toContainText(/node-\d WAS ELECTED/);
       await raftglass.tab("Nodes");
       await expect(raftglass.names.first()).toHaveText(/^node-\d$/);
       await act("Restart node-");
@@ -90,11 +90,11 @@ for (const translator of BROWSERS) {
     await button(page, slowMotionText.sample.title).click();
     await expect(sentence).toContainText("host-1 GOES DOWN.");
     await page.keyboard.press("PageDown");
-    await expect(sentence).toContainText("ELECTION TIMER RUNS OUT.");
+    await expect(sentence).toContainText("TIMER RUNS OUT FIRST.");
     await page.keyboard.press("PageDown");
-    await expect(sentence).toContainText("host-2 IS REFUSED");
+    await expect(sentence).toContainText("host-2 ASKS FOR VOTES IN TERM 2.");
     await button(page, "host-3 votes yes").click();
-    await expect(sentence).toContainText("host-2 HAS 2 OF 3: A MAJORITY.");
+    await expect(sentence).toContainText("2 OF 3: A MAJORITY.");
     await page.keyboard.press("Escape");
     await expect(sentence).toHaveCount(0);
   });

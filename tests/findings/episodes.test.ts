@@ -25,7 +25,10 @@ it("blames only the follower that was cut off and then deposed the leader, with 
     ),
   ]);
   expect(problems).toEqual([expect.stringMatching(/^host-5 was cut off/)]);
-  expect(replays[0]!.folded.at(-1)!.offset / 1_000).toBeCloseTo(10.5, 0);
+
+  // The replay begins earlier, with the campaign that deposed the leader.
+  const { folded, span } = replays[0]!;
+  expect((folded.at(-1)!.at - span.from) / 1_000).toBeCloseTo(10.5, 0);
 });
 
 it("passes no problem of a cut-off leader on to its successor", () => {
