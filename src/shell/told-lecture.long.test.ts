@@ -95,7 +95,11 @@ it("tells none of a cut-off member's campaigns, and keeps its single steps", () 
 
 it("has a reason in the sentence of each refusal", () => {
   const steps = replaysIn(page.live).flatMap(({ replay }) => replay?.steps ?? []);
-  const refusals = steps.filter(({ messages }) => messages[0]?.vote === "refused");
+  // The answer that deposes a leader has its term in the headline.
+  const refusals = steps.filter(
+    ({ messages, headline }) =>
+      messages[0]?.vote === "refused" && !headline.includes("the leader, with term"),
+  );
   const reasons = refusals.map((step) => step.explanation.replaceAll(/\d+/g, "N"));
   expect(new Set(reasons)).toEqual(
     new Set([
