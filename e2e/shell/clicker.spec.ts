@@ -125,20 +125,26 @@ test("a clicker alone gives a lecture on five pfsd daemons", async ({
   await hall.walk(WRITE, "ArrowRight");
   await hall.expectLive(/host-\d/);
 
-  // Four elections follow freezes and cuts, and wait for each other.
+  // Four elections follow freezes and cuts, and wait for each other and for two returns.
   sendUntil("21:11:02");
-  await expect(hall.next).toHaveText("Next: an election (+2)");
+  await expect(hall.next).toHaveText("Next: host-4 returns (+4)");
   for (const winner of [5, 4, 5, 4]) await hall.elect(`host-${winner}`);
   await hall.expectLive("host-4");
 
+  // The old leader's write waits behind the cut, before the others elect a new one.
   sendUntil("21:11:14");
+  await expect(hall.next).toHaveText("Next: an election (+1)");
+  await hall.walk("Entry 11");
   await expect(hall.next).toHaveText("Next: a write, entry 11");
   await hall.elect("host-3");
   await hall.walk(WRITE);
   await hall.expectLive(/host-3/);
 
+  // The class has seen this write waiting, so its stop goes on from there.
   sendUntil("21:11:19");
-  await hall.walk("Write J");
+  await expect(hall.dock.getByRole("heading")).toHaveText("Write J");
+  await expect(hall.dock.locator(".pips > :first-child")).toHaveClass("done");
+  while ((await hall.dock.count()) > 0) await page.keyboard.press("PageDown");
   await hall.expectLive("lost");
 });
 
