@@ -4,7 +4,6 @@ import type { Replay, ReplayStep } from "../../core/history/tell/election-replay
 import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
 import type { Cluster } from "../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../viewer/core/event-log/index.ts";
-import { LATE_REPORT_MS } from "../../../viewer/core/protocol/index.ts";
 import { splitAmong, splitDuring } from "../../core/stream/splits/index.ts";
 import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
 import { sessionProblems } from "./problems.ts";
@@ -27,15 +26,10 @@ export function toldSplitAt(session: Session, cluster: Cluster, at: Instant): Sp
   return splitAmong([...list, ...staged].filter(lastsAt(at)), cluster);
 }
 
-/**
- * The split that the live graph drew at an instant. Reports lag, so sides that it gave up a moment
- * later may already have been wrong.
- */
+/** The split that the live graph drew at an instant. */
 function seenSplitAt({ findings }: Session, cluster: Cluster, at: Instant): Split | undefined {
-  const { sightings } = findings?.detectors.splits ?? {};
-  const seen = sightings?.seenAt(at);
-  if (seen === undefined || seen !== sightings?.seenAt(at + LATE_REPORT_MS)) return undefined;
-  return splitAmong([{ ...seen, confidence: "probable", beganUnseen: true }], cluster);
+  const seen = findings?.detectors.splits.sightings.seenAt(at);
+  return seen && splitAmong([{ ...seen, confidence: "probable", beganUnseen: true }], cluster);
 }
 
 const splitInMessages = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
