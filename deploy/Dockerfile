@@ -5,7 +5,7 @@
 # Then let it relay a pfsd host, with the page on port 10101 and the stream on port 10100:
 #   docker run --rm -p 10101:10101 -p 10100:10100 --env-file ~/raftglass-token raftglass relay pfsd-1
 
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /raftglass
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts
@@ -13,7 +13,7 @@ COPY . .
 RUN npm run build
 
 # What is built needs Node and nothing else.
-FROM node:24-slim
+FROM node:26-slim
 ENV NODE_ENV=production
 # Published ports reach the container from outside its loopback.
 ENV RAFTGLASS_HOST=0.0.0.0

@@ -17,7 +17,6 @@ export function exporterFiles(
     writeBundle: {
       // After the list of the page's files is written.
       order: "post",
-      sequential: true,
       async handler({ dir = "" }) {
         const load = (path: string): Promise<string> => readFile(join(dir, path), "utf8");
         const page = await (await createPage(load)).text();

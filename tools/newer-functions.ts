@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { CompatData, CompatStatement, Identifier } from "@mdn/browser-compat-data/types";
-import { API } from "typescript/unstable/sync";
+import { API } from "typescript/sync";
 import { OLDEST_BROWSERS } from "./oldest-browsers.ts";
 
 export interface NewerFunction {
@@ -23,11 +23,13 @@ export function findNewerFunctions(config: string): readonly NewerFunction[] {
   const names = new Set([...features].map((feature) => feature.replaceAll(/.*\/|_static$/g, "")));
   const compiler = new API();
   try {
-    const project = compiler.updateSnapshot({ openProjects: [config] }).getProject(config);
+    const project = compiler
+      .createSnapshot({ openProjects: [config] })
+      .getConfiguredProject(config);
     if (project === undefined) throw new Error(`The compiler can't open ${config}.`);
 
-    const { checker, rootFiles } = project;
-    return rootFiles.flatMap((file) => {
+    const { checker, parsedCommandLine } = project;
+    return parsedCommandLine.fileNames.flatMap((file) => {
       const words = [...readFileSync(file, "utf8").matchAll(/\w+/g)];
       const positions = words.filter(([word]) => names.has(word)).map(({ index }) => index);
       return [...new Set(checker.getSymbolAtPosition(file, positions))].flatMap((symbol) => {

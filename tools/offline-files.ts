@@ -18,7 +18,6 @@ export function offlineFiles(source: string): Plugin {
     },
     writeBundle: {
       order: "post",
-      sequential: true,
       async handler({ dir }) {
         if (dir === undefined) throw new Error("The page is built into a folder.");
         const files = await hashesIn(dir);

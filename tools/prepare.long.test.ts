@@ -7,12 +7,8 @@ import { folderOf } from "../tests/support/server/temporary.ts";
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
 
 it.each([
-  ["20.18.3", false],
-  ["20.19.0", true],
-  ["21.7.3", false],
-  ["22.11.0", false],
-  ["22.12.0", true],
-  ["24.0.0", true],
+  ["25.9.0", false],
+  ["26.0.0", true],
 ])("Node %s may build: %s", async (version, mayBuild) => {
   const folder = await folderOf({
     "tools/prepare.mjs": read("prepare.mjs"),
@@ -49,7 +45,7 @@ it("builds for npm start only if a source has changed, or the last build is gone
   expect(builds()).toBe(true);
 });
 
-it("builds neither for a global install of a built checkout, nor for packing without scripts", async () => {
+it("builds nothing for a global install of a built checkout, but always for packing", async () => {
   const folder = await folderOf({
     "tools/prepare.mjs": read("prepare.mjs"),
     "node_modules/vite/bin/vite.js": `console.log("built");`,
@@ -62,14 +58,7 @@ it("builds neither for a global install of a built checkout, nor for packing wit
       env: { ...process.env, ...settings },
     }).stdout.includes("built");
 
-  expect(builds({ npm_command: "pack", npm_config_ignore_scripts: "true" })).toBe(false);
   expect(builds({ npm_config_global: "true" })).toBe(true);
   expect(builds({ npm_config_global: "true" })).toBe(false);
-  expect(builds({ npm_command: "pack", npm_config_ignore_scripts: "" })).toBe(true);
-});
-
-it.each(["vite", "rolldown", "oxlint"])("asks for the versions that %s needs", (name) => {
-  expect(JSON.parse(read(`../node_modules/${name}/package.json`))).toMatchObject({
-    engines: { node: "^20.19.0 || >=22.12.0" },
-  });
+  expect(builds({ npm_command: "pack" })).toBe(true);
 });

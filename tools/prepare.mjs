@@ -51,23 +51,15 @@ const isCurrent =
 const isGlobalInstall = process.env.npm_config_global === "true";
 if (isCurrent && (isGlobalInstall || process.argv.includes("--if-changed"))) process.exit(0);
 
-// npm 10 runs this script even for `npm pack --ignore-scripts`.
-if (process.env.npm_command === "pack" && process.env.npm_config_ignore_scripts === "true") {
-  process.exit(0);
-}
-
-// The built program runs on any Node from 20.19 on. Vite's native parts ask for more, and npm
-// leaves them out without a word where they don't fit.
-const [major, minor] = process.versions.node.split(".").map(Number);
-if (!(major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19))) {
+if (Number(process.versions.node.split(".")[0]) < 26) {
   console.error(
-    "Building Raftglass needs Node 22.12 or newer, or Node 20 from 20.19 on. " +
-      `This is Node ${process.versions.node}. Change it, then run: npm ci`,
+    `Building Raftglass needs Node 26 or newer. This is Node ${process.versions.node}. ` +
+      "Change it, then run: npm ci",
   );
   process.exit(1);
 }
 
-// npm 11 and older install no packages to build with after `npm install --global git+…`.
+// npm 11 installs no packages to build with after `npm install --global git+…`.
 if (!existsSync(`${ROOT}${VITE}`)) {
   console.error("Raftglass can't be built: the packages for it are not installed. Clone the");
   console.error("repository and run in it: npm ci && npm install --global .");

@@ -1,6 +1,6 @@
 /**
- * `node tools/run-ts.mjs FILE [ARGUMENTS]` runs a check that is written in TypeScript, which Node 20
- * can't load. It bundles the file at every start, so a check is never older than its sources.
+ * `node tools/run-ts.mjs FILE [ARGUMENTS]` runs a check that is written in TypeScript. It bundles
+ * the file at every start, since many checks import the page's JSX and styles, which Node can't load.
  *
  * The file exports `main(args, launcher)`, which returns the exit code. The second argument is
  * described in tests/support/launcher.ts.
@@ -36,7 +36,7 @@ async function bundle(root, entry) {
       ssr: entry,
       outDir,
       copyPublicDir: false,
-      target: "node20",
+      target: "node26",
       rolldownOptions: {
         external: ["@grpc/proto-loader"],
         output: { codeSplitting: false, entryFileNames: "bundle.mjs" },

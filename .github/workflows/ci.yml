@@ -24,7 +24,7 @@ jobs:
     # .ci/run installs Debian's browsers and servers, which needs root. The runner itself is Ubuntu,
     # whose packages differ, and its user is not root.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # The init process reaps the servers that tests kill. Browsers need the shared memory.
       options: --init --shm-size=2g
     steps:
@@ -53,7 +53,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test
@@ -69,6 +69,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       # The packages that the product bundles are `devDependencies` too.
       - run: npm audit --include=dev

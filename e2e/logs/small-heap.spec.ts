@@ -75,7 +75,7 @@ function* regions(count: number): Generator<string> {
   for (let id = 1; id <= count; id += 1) {
     yield (
       `[2026/01/05 00:00:37.898 +00:00] [INFO] [raft.rs:1] ["[logterm: 6] cast vote for ` +
-        `${id}1 [logterm: 6] at term 6"] [raft_id=${id}0] [region_id=${id}]\n`
+      `${id}1 [logterm: 6] at term 6"] [raft_id=${id}0] [region_id=${id}]\n`
     );
   }
 }

@@ -195,10 +195,10 @@ describe("raftglass record", () => {
     waiting.stop();
     expect(await waiting.code).toBe(1);
     expect(readFileSync(file, "utf8")).toContain("a precious night");
-    viewer = undefined;
+    const first = viewer;
     const running = startCommand(["record", url, "-o", file, "--force"]);
-    await expect.poll(() => viewer).toBeDefined();
-    if (viewer !== undefined) say(viewer, "{}");
+    await expect.poll(() => viewer).not.toBe(first);
+    say(viewer!, "{}");
     await expect
       .poll(() => readFileSync(file, "utf8"))
       .toMatch(/^\{.*\}\n\[[0-9.]+,"f","\{\}"\]\n$/);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../src/viewer/core/base/index.ts";
 import {
@@ -98,8 +98,8 @@ describe("the greeting", () => {
   it(
     "gives a late viewer the same state as the others, whatever was played",
     { tags: "long" },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.array(message, { minLength: 1, maxLength: 30 }), (messages) => {
           const hub = createHub();
           const wires = messages.map((item) => encode(item));

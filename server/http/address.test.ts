@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   addressesAmong,
@@ -62,8 +62,8 @@ describe("the addresses on a command line", () => {
     "#/?token=t",
   );
 
-  it("are the same with commas as with spaces", () => {
-    fc.assert(
+  it("are the same with commas as with spaces", async () => {
+    await fc.assert(
       fc.property(form, fc.array(fc.ipV4(), { minLength: 1 }), (written, hosts) => {
         const words = hosts.map((host) => written.replace("#", host));
         expect([addressesAmong(words), addressesAmong([words.join()])]).toEqual([words, words]);

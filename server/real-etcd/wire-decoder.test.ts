@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import protobuf from "protobufjs/minimal.js";
 import { expect, it } from "vitest";
 import { nameOfEntry } from "./entry-names.ts";
@@ -40,11 +40,11 @@ it.each(VERSIONS)("names the entries of etcd %s, without the password", (version
   expect(names.join()).not.toMatch(/sesame|other/);
 });
 
-it("decodes the same wherever the chunks end, also if a byte is damaged", () => {
+it("decodes the same wherever the chunks end, also if a byte is damaged", async () => {
   const streams = fc.constantFrom(...VERSIONS.flatMap(streamsOf));
   const damages = fc.option(fc.tuple(fc.nat(), fc.nat(255)), { freq: 2 });
 
-  fc.assert(
+  await fc.assert(
     fc.property(
       streams,
       fc.array(fc.nat(), { maxLength: 200 }),

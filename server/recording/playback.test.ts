@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../src/viewer/core/base/index.ts";
 import type { Frame } from "../../src/viewer/core/protocol/index.ts";
@@ -154,9 +154,9 @@ describe("a schedule", () => {
     expect([0, 1, 2, 1_000_000].map((n) => schedule.dueAt(n))).toEqual([0, 1_000, 2_000, 1e9]);
   });
 
-  it("never runs backwards, and plays the frames round and round", () => {
+  it("never runs backwards, and plays the frames round and round", async () => {
     const gaps = fc.array(fc.nat(10_000), { minLength: 1, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, fc.double({ min: 0, max: 1, noNaN: true }), (lengths, part) => {
         let at = 0;
         const times = lengths.map((gap) => {

@@ -16,7 +16,7 @@ import {
 import { useIsProjected } from "../workbench/app/ui/projector.ts";
 import { type ScreenName, selectScreen } from "./select-screen.ts";
 import { Workbench } from "./Workbench.tsx";
-import { HelpDialog, type HelpScreen } from "../workbench/app/help/HelpDialog.tsx";
+import type { HelpScreen } from "../workbench/app/help/HelpDialog.tsx";
 import { useSequenceSettings } from "../workbench/app/sequence/index.ts";
 import { ClosedFiles, StartPage } from "../workbench/app/start/index.ts";
 import { lazyPart } from "../workbench/app/ui/lazy-part.tsx";
@@ -26,6 +26,9 @@ import { DropTarget } from "../workbench/app/files/DropTarget.tsx";
 import { OpeningNotice } from "../workbench/app/files/LoadingBar.tsx";
 
 // These parts are loaded only when they are first shown.
+const HelpDialog = lazyPart(
+  async () => (await import("../workbench/app/help/HelpDialog.tsx")).HelpDialog,
+);
 const ClassroomShare = lazyPart(
   async () => (await import("../classroom/app/class-share/index.ts")).ClassroomShare,
 );

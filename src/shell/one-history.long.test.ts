@@ -1,5 +1,5 @@
 /** Logs and their recording, the page and the command line, cards and report: all tell the same. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
@@ -37,7 +37,7 @@ function opened(lines: LogLines) {
 }
 
 describe.each(trueOutages())("$name", ({ lines }) => {
-  it("has the same leaders, terms and incidents in its logs and in their recording", () => {
+  it("has the same leaders, terms and incidents in its logs and in their recording", async () => {
     const cuts = fc.noBias(fc.integer({ min: lines.length >> 1, max: lines.length }));
     const property = fc.property(cuts, (cut) => {
       const { history, live, cards, commandLine } = opened(byFile(lines.slice(0, cut)));
@@ -79,7 +79,7 @@ describe.each(trueOutages())("$name", ({ lines }) => {
       expect(outages(commandLine.incidents)).toEqual(outages(page.incidents));
     });
 
-    fc.assert(property, {
+    await fc.assert(property, {
       examples: [[lines.length]],
       numRuns: shortOrLong(3, 100),
     });

@@ -24,7 +24,7 @@ async function lint(file: string): Promise<string> {
 it("the Dockerfile passes its linter, which finds what is wrong in another", async () => {
   expect(await lint("deploy/Dockerfile")).toBe("");
   const other = join(await freeFolder(), "Dockerfile");
-  writeFileSync(other, "FROM node:24-slim\nEXPOSE web\nCMD [node]\nUSR node\n");
+  writeFileSync(other, "FROM node:26-slim\nEXPOSE web\nCMD [node]\nUSR node\n");
   const found = expect.stringContaining("Unknown instruction: USR") as string;
   await expect(lint(other)).rejects.toMatchObject({ code: 1, stdout: found });
 });
@@ -38,7 +38,7 @@ it("the image holds the build, runs without root, and exposes the documented por
 
   const { engines } = JSON.parse(textOf("package.json")) as { readonly engines: { node: string } };
   // The oldest version that still gets security fixes for long; older ones go on working.
-  for (const image of words("FROM")) expect(image).toMatch(/^node:24-slim/);
+  for (const image of words("FROM")) expect(image).toMatch(/^node:26-slim/);
   expect(engines.node).toMatch(/^\^20\./);
   expect(words("EXPOSE")).toEqual([`${EXPORT_PORT} ${PAGE_PORT}`]);
   expect(words("USER")).toEqual(["node"]);

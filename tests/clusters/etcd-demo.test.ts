@@ -149,7 +149,9 @@ it("leaves no member running if the watchdog is killed too", async () => {
   const [line] = (await once(child.stdout, "data")) as [Buffer];
   const { members } = JSON.parse(String(line)) as { members: [{ pid: number }] };
   const [{ pid }] = members;
-  onTestFinished(() => void (runs(pid) && process.kill(pid, "SIGKILL")));
+  onTestFinished(() => {
+    if (runs(pid)) process.kill(pid, "SIGKILL");
+  });
   const watchdogs = childrenOf(child.pid!).filter((each) => each !== pid);
   expect(watchdogs).toHaveLength(1);
 

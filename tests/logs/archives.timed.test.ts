@@ -1,6 +1,6 @@
 /** Logs in archives and compressed files: whole, cut off and damaged. */
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { packTar } from "modern-tar";
 import { describe, expect, it } from "vitest";
 import { fileOf, readInputs, sampleFile, zipOf } from "../support/core/index.ts";
@@ -49,7 +49,7 @@ describe.each(PACKED)("%s", (_how, packed) => {
   it("is named wherever it is cut off, and lines count as missing", async () => {
     const end = Math.min(TEXT.length, packed.length - 100);
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: Math.floor(0.7 * end), max: end }), async (length) => {
+      fc.property(fc.integer({ min: Math.floor(0.7 * end), max: end }), async (length) => {
         const { skipped, missing } = await logsOf(packed.subarray(0, length));
         expect([skipped?.join(), missing !== undefined]).toEqual([
           expect.stringMatching(/^packed.*(?:cut off|damaged)/),
@@ -94,7 +94,7 @@ it.each(PACKED)(
   { timeout: 60_000 + 100 * RUNS },
   async (how, packed) => {
     await fc.assert(
-      fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
+      fc.property(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
         const chance = randomFrom(seed);
         const below = (count: number): number => Math.floor(chance() * count);
         let bytes = packed;

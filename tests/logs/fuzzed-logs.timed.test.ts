@@ -1,5 +1,5 @@
 /** Logs in every wrapper, damaged by chance: they are read, and get an answer. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { randomFrom } from "../../src/viewer/core/base/index.ts";
 import { LogReader } from "../../src/diagnosis/core/logs/index.ts";
@@ -37,8 +37,8 @@ function damaged(text: string, chance: () => number): string {
   return result;
 }
 
-it("damaged logs in any form are read to their end", { timeout: 60_000 + 300 * RUNS }, () => {
-  fc.assert(
+it("damaged logs in any form are read to their end", { timeout: 60_000 + 300 * RUNS }, async () => {
+  await fc.assert(
     fc.property(fc.noShrink(fc.noBias(fc.nat())), fc.constantFrom(...SAMPLES), (seed, logs) => {
       const chance = randomFrom(seed);
       const reader = new LogReader(2026);

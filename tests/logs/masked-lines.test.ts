@@ -1,5 +1,5 @@
 /** Masking may cost a quoted word but never a fact, and no fact carries a secret. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { maskSecrets } from "../../src/viewer/core/base/index.ts";
 import { saidOf } from "../../src/diagnosis/core/logs/read/records/wording.ts";
@@ -61,7 +61,7 @@ it.each([
 it(
   "keeps a secret out of facts and quotes, wherever it stands in a line",
   { tags: "long", timeout: 120_000 },
-  () => {
+  async () => {
     const samples = [...SYSTEMS.flatMap(({ signs = [] }) => signs), ...ANY_SYSTEM].map(
       ({ sample: [, line] }) => line,
     );
@@ -82,7 +82,7 @@ it(
       },
     );
 
-    fc.assert(property, { numRuns: shortOrLong(150, 5_000) });
+    await fc.assert(property, { numRuns: shortOrLong(150, 5_000) });
   },
 );
 

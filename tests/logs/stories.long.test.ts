@@ -1,5 +1,5 @@
 /** Logs of real clusters that went through several faults: whole, in part, and by wrong clocks. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { LogHistory } from "../../src/diagnosis/core/logs/index.ts";
 import { explanationsOf } from "../../src/diagnosis/core/logs/recording/explanations.ts";
@@ -96,7 +96,7 @@ it.each(["consul", "vault", "nats-debug"])(
   },
 );
 
-it("any parts of the logs name only true leaders, and move no clock that was right", () => {
+it("any parts of the logs name only true leaders, and move no clock that was right", async () => {
   const stories = ["consul", "consul-json", "nomad", "vault", "nats-debug", "etcd-seconds"].map(
     (name) => sampleLogs(`stories/${name}`),
   );
@@ -123,7 +123,7 @@ it("any parts of the logs name only true leaders, and move no clock that was rig
     }
   });
 
-  fc.assert(property, { numRuns: shortOrLong(30, 150) });
+  await fc.assert(property, { numRuns: shortOrLong(30, 150) });
 });
 
 it("a follower that stands still does not count as up, and its outage has two cards", () => {

@@ -1,5 +1,5 @@
 /** What is said of real logs, cut at any instant and without any members, beside the truth. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type LogHistory, historyEnd } from "../../src/diagnosis/core/logs/index.ts";
 import { assess } from "../../src/viewer/core/cluster/index.ts";
@@ -32,7 +32,7 @@ describe.each(trueOutages())("$name", (outage) => {
   const historyUntil = (cut: number, kept = files) =>
     historyOfLines(byFile(lines.filter(({ file, at }) => at <= cut && kept.includes(file))));
 
-  it("nothing definite contradicts the truth, and more logs make no answer worse", () => {
+  it("nothing definite contradicts the truth, and more logs make no answer worse", async () => {
     const property = fc.property(cuts, subsets, (cut, kept) => {
       const some = historyUntil(cut, kept);
       const all = historyUntil(cut);
@@ -50,7 +50,7 @@ describe.each(trueOutages())("$name", (outage) => {
       }
     });
 
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
   it("all its logs tell every leader, and nothing false of any earlier instant", () => {

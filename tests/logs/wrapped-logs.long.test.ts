@@ -1,5 +1,5 @@
 /** Real logs in any wrappers give the answer of the clean ones, or say what could not be read. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { reportOfLogs, answerOf } from "../../src/diagnosis/core/answer/index.ts";
 import { randomFrom } from "../../src/viewer/core/base/index.ts";
@@ -93,12 +93,12 @@ it.each([
 
   const seeds = fc.noShrink(fc.noBias(fc.nat()));
   await fc.assert(
-    fc.asyncProperty(seeds, (seed) => check(seed)),
+    fc.property(seeds, (seed) => check(seed)),
     { numRuns: shortOrLong(25, 1_000) },
   );
 
-  await fc.assert(fc.asyncProperty(seeds, fc.constant(["Loki's answer"]), check), { numRuns: 3 });
-  await fc.assert(fc.asyncProperty(seeds, fc.constant(Object.keys(BY_HOST)), check), {
+  await fc.assert(fc.property(seeds, fc.constant(["Loki's answer"]), check), { numRuns: 3 });
+  await fc.assert(fc.property(seeds, fc.constant(Object.keys(BY_HOST)), check), {
     numRuns: shortOrLong(6, 200),
   });
   for (const seed of RARE_SEEDS[folder] ?? []) await check(seed);

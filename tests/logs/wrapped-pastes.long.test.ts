@@ -1,5 +1,5 @@
 /** A few lines give less to learn a form from than a whole log, and must be read alike. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { randomFrom } from "../../src/viewer/core/base/index.ts";
 import { LogReader, type ReadLogs } from "../../src/diagnosis/core/logs/index.ts";
@@ -42,7 +42,7 @@ it.each([
   "faults/ovsdb-killed",
   "outages/peer-certificate-a",
   "outages/kafka4-no-quorum",
-])("a paste from %s is never different without a word", (folder) => {
+])("a paste from %s is never different without a word", async (folder) => {
   const draw = excerptsOf(sampleLogs(folder));
   const forms = [
     ...Object.keys({ ...FORMS, ...BY_HOST }),
@@ -61,7 +61,7 @@ it.each([
     expect(saidIn(logs), Object.values(files).join("\n")).toEqual(saidIn(readLines(lines)));
   };
 
-  fc.assert(fc.property(fc.noShrink(fc.noBias(fc.nat())), check), {
+  await fc.assert(fc.property(fc.noShrink(fc.noBias(fc.nat())), check), {
     numRuns: shortOrLong(100, 2_000),
   });
 });

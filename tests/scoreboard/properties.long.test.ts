@@ -1,5 +1,5 @@
 /** What must hold for the answer to any logs, on seeded samples of the corpus. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { history } from "../../server/commands/history.ts";
 import { shortOrLong } from "../support/core/long.ts";
@@ -30,9 +30,12 @@ async function faultsOf<Change>(
   check: (files: Files, change: Change) => Promise<Iterable<string>>,
 ): Promise<readonly string[]> {
   const size = shortOrLong(Math.min(share, pool.length), pool.length);
-  const [some] = fc.sample(fc.subarray([...pool], { minLength: size, maxLength: size }), 1);
+  const [some] = await fc.sample(fc.subarray([...pool], { minLength: size, maxLength: size }), {
+    numRuns: 1,
+  });
+  const sampled = await fc.sample(fc.noBias(changes), { numRuns: size });
   const faults: string[] = [];
-  for (const [index, change] of fc.sample(fc.noBias(changes), size).entries()) {
+  for (const [index, change] of sampled.entries()) {
     const { name, files } = some![index]!;
     const [fault] = await check(files(), change);
     if (fault !== undefined) faults.push(`${name} with ${JSON.stringify(change)}: ${fault}`);

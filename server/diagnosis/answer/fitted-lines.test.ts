@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { fittedLines } from "./fitted-lines.ts";
 import { partsOf } from "../../commands/status.ts";
@@ -6,11 +6,11 @@ import { partsOf } from "../../commands/status.ts";
 const WORD = fc.constantFrom("a", "member.", "x".repeat(95), "集群集群集群", "\u001b[2J", "\n");
 const TEXT = fc.array(WORD, { maxLength: 60, size: "max" }).map((words) => words.join(" "));
 
-it("any answer fits twelve lines, and its command is whole or absent", () => {
+it("any answer fits twelve lines, and its command is whole or absent", async () => {
   const texts = fc.record({ headline: TEXT, cause: TEXT, others: TEXT, text: TEXT, check: TEXT });
   const widths = fc.constantFrom(undefined, 60, 80, 200);
 
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.nat(400), widths, ({ text, check, ...rest }, length, columns) => {
       const next = { check, command: `curl ${"u".repeat(length)}/` };
       const parts = partsOf({

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { EventMessage } from "../../../src/viewer/core/protocol/index.ts";
 import { deriveEvents } from "./derive.ts";
@@ -265,7 +265,7 @@ describe("a leader's contact with a member", () => {
   });
 });
 
-it("whatever the facts are, every event is marked, says from what, and names members", () => {
+it("whatever the facts are, every event is marked, says from what, and names members", async () => {
   const id = fc.constantFrom("a", "b", "c");
   const counts = fc.array(fc.tuple(id, fc.nat(50))).map((pairs) => new Map(pairs));
 
@@ -294,7 +294,7 @@ it("whatever the facts are, every event is marked, says from what, and names mem
     .uniqueArray(fc.tuple(id, facts), { selector: ([key]) => key })
     .map((all) => cluster(...all.map(([key, rest]) => member(key, rest as Partial<MemberFacts>))));
 
-  fc.assert(
+  await fc.assert(
     fc.property(looks, looks, (before, now) => {
       const ids = new Set(["", ...now.members.map((each) => each.id)]);
       for (const event of deriveEvents(before, now)) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   LiveHistory,
@@ -126,7 +126,7 @@ const sizesFor = ({ length }: readonly TimedLine[]) =>
 const RUNS = { endOnFailure: true, numRuns: shortOrLong(1, 25) };
 
 describe.each(outages)("following $name", ({ lines }) => {
-  it("leaves a page with the history that reading at the end tells", () => {
+  it("leaves a page with the history that reading at the end tells", async () => {
     const [reader, add] = readerOf();
     lines.forEach(add);
     const whole = drawnOf(reader);
@@ -143,7 +143,7 @@ describe.each(outages)("following $name", ({ lines }) => {
       expect(new Set(viewer.explanations.values())).toEqual(new Set(explanationsOf(whole)));
     });
 
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   type Report,
@@ -63,7 +63,7 @@ function said(report: Report) {
 
 const letters = (text = ""): string => text.replaceAll(/\W/g, "");
 
-it("every surface gives the same answer, wherever the logs are cut", () => {
+it("every surface gives the same answer, wherever the logs are cut", async () => {
   const cuts = fc.record({
     name: fc.constantFrom(...outages.map(({ name }) => name)),
     percent: fc.integer({ min: 10, max: 100 }),
@@ -102,7 +102,7 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
     }
   });
 
-  fc.assert(property, { endOnFailure: true, numRuns: shortOrLong(15, 500) });
+  await fc.assert(property, { endOnFailure: true, numRuns: shortOrLong(15, 500) });
 });
 
 it("a recording without a status says who has no leader", () => {
@@ -156,7 +156,7 @@ const SYSTEMS = {
 
 it.each(Object.entries(SYSTEMS))(
   "forgetting old facts never changes the answer: %s",
-  (_, linesOf) => {
+  async (_, linesOf) => {
     const rounds = fc.record({
       member: fc.integer({ min: 1, max: 3 }),
       pauseMs: fc.constantFrom(20_000, 100_000, 900_000),
@@ -185,6 +185,6 @@ it.each(Object.entries(SYSTEMS))(
       expect(live.isShortened).toBe(true);
     });
 
-    fc.assert(property, { endOnFailure: true, numRuns: shortOrLong(2, 100) });
+    await fc.assert(property, { endOnFailure: true, numRuns: shortOrLong(2, 100) });
   },
 );

@@ -3,7 +3,7 @@
  * to there shows: the picture, every figure, and all that is true in it.
  */
 import { EventLogHistory } from "../../workbench/core/history/intake/index.ts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadRuleFinder } from "./own-raft/load-rule-finder.ts";
 import { controlsOf, simulationOf } from "./simulation-view.ts";
@@ -217,8 +217,8 @@ const walk = fc.array(
 );
 
 describe("what is seen of a simulation after any walk through its time", () => {
-  it("is what a fresh run up to there shows, after forks too", () => {
-    fc.assert(
+  it("is what a fresh run up to there shows, after forks too", async () => {
+    await fc.assert(
       fc.property(fc.nat(1_000), walk, (seed, moves) => {
         const setup = setupOf({ pace: "paper", seed });
         const page = opened({ run: encodeRun({ setup, actions: [], until: 0 }) });

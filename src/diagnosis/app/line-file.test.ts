@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LineFile, readerOf } from "./line-file.ts";
 
@@ -10,7 +10,7 @@ test("each line has the number that editors count, whatever ends it", async () =
   });
 
   await fc.assert(
-    fc.asyncProperty(lines, fc.nat(1_000), fc.nat(1_000), async (parts, from, count) => {
+    fc.property(lines, fc.nat(1_000), fc.nat(1_000), async (parts, from, count) => {
       const text = parts.flat().join("");
       const expected = text.split(/\r\n|\n|\r/);
       if (expected.at(-1) === "") expected.pop();

@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { LINE, createLineWriter, headerLine } from "../../workbench/core/stream/recording/index.ts";
 import { allEntries } from "../../../tests/support/app/all-entries.ts";
@@ -49,7 +49,7 @@ describe("a file that a worker reads", () => {
       new Blob([isCompressed ? gzipSync(text) : text]);
 
     await fc.assert(
-      fc.asyncProperty(TEXTS, fc.boolean(), async (lines, isCompressed) => {
+      fc.property(TEXTS, fc.boolean(), async (lines, isCompressed) => {
         const blob = file(lines.join("\n"), isCompressed);
         const here = new StoredRecording(() => blob);
         const entries = new EntryReader(lines.join("\n"), here);

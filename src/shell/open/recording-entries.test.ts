@@ -1,6 +1,6 @@
 /** A recording's entries, read in parts, and read again once the recording is open. */
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fileOf } from "../../../tests/support/core/index.ts";
 import { openPlainRecording } from "../../workbench/core/inputs/index.ts";
@@ -58,20 +58,15 @@ function written(lines: readonly (string | { after: number; text: string })[]): 
 describe("the entries of a recording", () => {
   it("in parts of any length are those of the whole text, cut off anywhere", async () => {
     await fc.assert(
-      fc.asyncProperty(
-        LINES,
-        fc.integer({ min: 1, max: 200 }),
-        fc.nat(),
-        async (lines, length, cut) => {
-          const text = written(lines);
-          const cutText = text.slice(0, text.length - (cut % 20));
-          const bytes = encoder.encode(cutText);
-          const entries = readerOf(bytes, length);
-          expect(await allEntries(entries)).toEqual([
-            ...readRecording(Buffer.from(cutText).toString()),
-          ]);
-        },
-      ),
+      fc.property(LINES, fc.integer({ min: 1, max: 200 }), fc.nat(), async (lines, length, cut) => {
+        const text = written(lines);
+        const cutText = text.slice(0, text.length - (cut % 20));
+        const bytes = encoder.encode(cutText);
+        const entries = readerOf(bytes, length);
+        expect(await allEntries(entries)).toEqual([
+          ...readRecording(Buffer.from(cutText).toString()),
+        ]);
+      }),
       { numRuns: 200 },
     );
   });

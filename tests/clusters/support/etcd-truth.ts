@@ -132,7 +132,9 @@ export function recordAnswers({ nodes }: EtcdCluster): EtcdAnswers {
   worker.on("message", (word: { readonly at: number; readonly said: string }) => {
     replies.push(word);
   });
-  onTestFinished(async () => void (await worker.terminate()));
+  onTestFinished(async () => {
+    await worker.terminate();
+  });
 
   return {
     at: ({ id, role, term }, since) =>

@@ -1,5 +1,5 @@
 /** Generates messages for property tests: all that an exporter may send, hostile ones too. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type {
   EventMessage,
   Message,

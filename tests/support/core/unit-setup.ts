@@ -1,5 +1,5 @@
 /** Runs before each file of unit tests. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, vi } from "vitest";
 import { SEED } from "./seed.ts";
 

@@ -1,11 +1,11 @@
 /** Frames to break: the capture's, and encoded random messages in both dialects. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { encode } from "../../../src/viewer/core/protocol/index.ts";
 import { captureFrames } from "./capture.ts";
 import { anyMessage } from "./messages.ts";
 
-export function wireTexts(seed: number): readonly string[] {
-  const messages = fc.sample(anyMessage, { numRuns: 2_000, seed });
+export async function wireTexts(seed: number): Promise<readonly string[]> {
+  const messages = await fc.sample(anyMessage, { numRuns: 2_000, seed });
   const written = messages.map((message, index) =>
     encode(message, index % 2 === 0 ? "spec" : "go"),
   );

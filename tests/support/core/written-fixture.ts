@@ -2,7 +2,7 @@
  * For tests: an event log that is written, cut and read, and its figures computed in a simpler way.
  */
 import { EventLogHistory } from "../../../src/workbench/core/history/intake/index.ts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { instant } from "../../../src/viewer/core/base/index.ts";
 import {
   type Cluster,

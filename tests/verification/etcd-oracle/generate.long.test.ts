@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Counts } from "./counts.ts";
 import { generate } from "./generate.ts";
@@ -10,8 +10,8 @@ describe("a generated script", () => {
     expect(generate(7)).not.toEqual(generate(8));
   });
 
-  it("only names existing nodes", () => {
-    fc.assert(
+  it("only names existing nodes", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
         const { cluster, commands } = generate(seed);
         expect(cluster.voters.length).toBeGreaterThan(0);

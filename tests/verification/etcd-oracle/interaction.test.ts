@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Interaction, type InteractionSummary } from "./interaction.ts";
 import { COMMAND_NAMES, runStanza } from "./interaction-commands.ts";
@@ -109,7 +109,7 @@ describe("a script in etcd's interaction format", () => {
     }
   });
 
-  it("runs or is rejected, but never throws", () => {
+  it("runs or is rejected, but never throws", async () => {
     const words = ["1", "2", "3", "4", "0", "-1", "x", "(1", "drop=(2)", "v1=true", "type=MsgApp"];
     const more = ["timeout=5", "from=1", "to=2", "voters=(1,2)", "index=3", "transition=explicit"];
     const word = fc.constantFrom(...words, ...more);
@@ -118,7 +118,7 @@ describe("a script in etcd's interaction format", () => {
       .tuple(fc.constantFrom(...COMMAND_NAMES, "nonsense"), fc.array(word, { maxLength: 3 }), input)
       .map(([name, args, text]) => [name, ...args].join(" ") + text);
 
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 25 }), (lines) => {
         const cluster = new Interaction();
         const stanzas = parseStanzas([THREE, ...lines].map((each) => `${each}\n----\n\n`).join(""));

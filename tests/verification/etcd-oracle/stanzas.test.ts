@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseStanzas } from "./stanzas.ts";
 
@@ -58,9 +58,9 @@ describe("a script of stanzas", () => {
     expect(parseStanzas("stabilize =3")).toMatchObject({ ok: false, error: { line: 1 } });
   });
 
-  it("never throws, whatever the text", () => {
+  it("never throws, whatever the text", async () => {
     const line = fc.oneof(fc.string(), fc.constantFrom("----", "", "# x", "a b=(1", "c \\"));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line), (lines) => {
         expect(() => parseStanzas(lines.join("\n"))).not.toThrow();
       }),

@@ -7,7 +7,6 @@ import { expect, it, onTestFinished } from "vitest";
 import { createHttpClient } from "./http-client.ts";
 
 const QUESTIONS = 1_000;
-/** `AbortSignal.any` leaves 113 on Node 20. */
 const BYTES_PER_QUESTION = 30;
 
 it("an HTTP client keeps nothing of its earlier questions", async () => {

@@ -78,9 +78,10 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
   takeOver(options.first);
   return {
     poll() {
-      const answers = queueClient
-        .poll()
-        .map((answer) => answer.then(() => void (isClosed || takeOver(clusterView().view))));
+      const answers = queueClient.poll().map(async (answer) => {
+        await answer;
+        if (!isClosed) takeOver(clusterView().view);
+      });
       addresses.refresh();
       const own = [...clients].flatMap(
         ([node, metrics]) => metrics.poll(addresses.of(node)?.metrics) ?? [],

@@ -1,5 +1,5 @@
 /** The few operations that following needs from a file system, on this machine or on another. */
-import type { PlatformPath } from "node:path";
+import type { posix } from "node:path";
 
 export interface FileStatus {
   readonly kind: "file" | "folder" | "other";
@@ -18,7 +18,7 @@ interface FolderEntry {
 
 /** Any error other than a `FileError` means that the whole file system is unreachable. */
 export interface FileAccess {
-  readonly paths: PlatformPath;
+  readonly paths: typeof posix;
   /** The polling interval. */
   readonly pollMs: number;
   list(folder: string): Promise<readonly FolderEntry[]>;

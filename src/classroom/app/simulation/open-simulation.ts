@@ -152,7 +152,9 @@ function forkOnAction(
       // Pause the live simulation too, since it may be about to start playing after a fork.
       present.pause();
     },
-    step: () => void (past()?.step(1, "message") ?? present.step()),
+    step() {
+      if (past()?.step(1, "message") === undefined) present.step();
+    },
     undo: leaving((from) => present.undo(from)),
     seek: leaving((at) => present.seek(at)),
     restart: leaving((setup) => present.restart(setup)),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Message, RaftFields, decode } from "../../../viewer/core/protocol/index.ts";
 import { PrintedLineReader, isInferred } from "./index.ts";
@@ -83,7 +83,7 @@ test("roles follow from messages, unless the node reports its own", () => {
   ]);
 });
 
-test("any lines give frames that can be read", () => {
+test("any lines give frames that can be read", async () => {
   const key = fc.constantFrom(
     ..."node from to kind term call instance members test start stop network step".split(" "),
     ..."failed passed applied command received entries prevLogIndex role ts".split(" "),
@@ -94,7 +94,7 @@ test("any lines give frames that can be read", () => {
     fc.jsonValue(),
   );
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.dictionary(key, value, { maxKeys: 5 })), (lines) => {
       expect(() => messagesOf(...lines)).not.toThrow();
     }),

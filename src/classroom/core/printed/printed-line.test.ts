@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decode } from "../../../viewer/core/protocol/index.ts";
 import { frameInLine } from "./printed-line.ts";
@@ -54,10 +54,10 @@ describe("a printed line", () => {
     expect(frameInLine(line)).toBeUndefined();
   });
 
-  test("is a frame that can be read, or none", () => {
+  test("is a frame that can be read, or none", async () => {
     const field = fc.constantFrom("node", "from", "to", "kind", "role", "term", "ts", "time");
     const line = fc.dictionary(field, fc.jsonValue()).map((json) => JSON.stringify(json));
-    fc.assert(
+    await fc.assert(
       fc.property(line, (text) => {
         const frame = frameInLine(text);
         if (frame !== undefined) expect(decode(frame).every((read) => read.ok)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { changeMembers, enterJoint, leaveJoint } from "./membership.ts";
 import {
@@ -57,7 +57,7 @@ describe("a joint membership (dissertation, section 4.3)", () => {
     expect(leaveJoint(membershipOf([1])).ok).toBe(false);
   });
 
-  it("never has a voter that is also a learner", () => {
+  it("never has a voter that is also a learner", async () => {
     const change = fc.record({
       type: fc.constantFrom("add-voter", "add-learner", "remove", "update"),
       node: fc.integer({ min: 0, max: 6 }),
@@ -68,7 +68,7 @@ describe("a joint membership (dissertation, section 4.3)", () => {
       changes: fc.array(change, { maxLength: 4 }),
     });
 
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(changes, { maxLength: 12 }), (all) => {
         let membership = membershipOf([1, 2, 3], [4]);
         for (const one of all) {

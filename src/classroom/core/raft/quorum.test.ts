@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   committedIndex,
@@ -23,8 +23,8 @@ describe("a majority", () => {
     expect([1, 2, 3, 4, 5, 6, 7].map(quorumSize)).toEqual([1, 2, 2, 3, 3, 4, 4]);
   });
 
-  it("has acknowledged the committed index, and no higher one", () => {
-    fc.assert(
+  it("has acknowledged the committed index, and no higher one", async () => {
+    await fc.assert(
       fc.property(voters, indexes, (voters, indexes) => {
         const committed = committedIndex(voters, (node) => indexes[node]);
         const have = (index: number): number =>
@@ -35,8 +35,8 @@ describe("a majority", () => {
     );
   });
 
-  it("is won, lost or pending, depending on the missing votes", () => {
-    fc.assert(
+  it("is won, lost or pending, depending on the missing votes", async () => {
+    await fc.assert(
       fc.property(voters, votes, (voters, votes) => {
         const result = voteResult(voters, (node) => votes[node]);
         const best = voteResult(voters, (node) => votes[node] ?? true);
@@ -48,8 +48,8 @@ describe("a majority", () => {
 });
 
 describe("a joint membership", () => {
-  it("commits what both halves have", () => {
-    fc.assert(
+  it("commits what both halves have", async () => {
+    await fc.assert(
       fc.property(voters, voters, indexes, (voters, outgoing, indexes) => {
         const has = (node: number): number | undefined => indexes[node];
         expect(jointCommittedIndex(voters, outgoing, has)).toBe(
@@ -60,8 +60,8 @@ describe("a joint membership", () => {
     );
   });
 
-  it("elects the candidate that wins both halves", () => {
-    fc.assert(
+  it("elects the candidate that wins both halves", async () => {
+    await fc.assert(
       fc.property(voters, voters, votes, (voters, outgoing, votes) => {
         const has = (node: number): boolean | undefined => votes[node];
         const both = new Set([voteResult(voters, has), voteResult(outgoing, has)]);

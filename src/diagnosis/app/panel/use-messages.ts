@@ -24,8 +24,9 @@ export function useMessages(
       );
       if (!isWanted) return;
 
+      const places = wanted.split("\n");
       setMessages(
-        new Map(texts.map((text, at) => [keys[at] ?? "", lineMessage(text, logs.history)])),
+        new Map(texts.map((text, at) => [places[at] ?? "", lineMessage(text, logs.history)])),
       );
     };
 
@@ -33,7 +34,7 @@ export function useMessages(
     return () => {
       isWanted = false;
     };
-    // oxlint-disable-next-line react/exhaustive-deps -- `wanted` stands for both lists
+    // oxlint-disable-next-line react/exhaustive-deps, react/exhaustive-effect-dependencies -- `wanted` stands for both lists
   }, [logs, wanted]);
 
   return keys.map((key) => messages.get(key));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Point } from "../../core/base/index.ts";
 import { fillPolygon } from "./fill-polygon.ts";
@@ -17,8 +17,8 @@ const corner = fc.record({
   y: fc.integer({ min: -15, max: 35 }),
 });
 
-it("covers the area of a triangle, and the same pixels where the raster cuts it off", () => {
-  fc.assert(
+it("covers the area of a triangle, and the same pixels where the raster cuts it off", async () => {
+  await fc.assert(
     fc.property(corner, corner, corner, (a, b, c) => {
       const whole = filled([a, b, c], 60, 20);
       const area = Math.abs((b.x - a.x) * (c.y - a.y) - (c.x - a.x) * (b.y - a.y)) / 2;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type LinePen, drawEllipse, drawHairline, drawLine } from "./draw-lines.ts";
 import { NO_LAYOUT, type Raster, type Sprite, blit, createRaster } from "./raster.ts";
@@ -87,9 +87,9 @@ const pen: fc.Arbitrary<LinePen> = fc.record({
 });
 
 describe("a sprite", () => {
-  it("is laid over what is there as it should be, within 2 of 255", () => {
+  it("is laid over what is there as it should be, within 2 of 255", async () => {
     const color = fc.nat(0xffffff);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 255 }), color, color, (alpha, rgb, under) => {
         const raster = rasterOf((0xff000000 | under) >>> 0);
         blit(raster, spriteOf([{ x: 0, y: 0, alpha, rgb }]), 5, 5);
@@ -104,9 +104,9 @@ describe("a sprite", () => {
     );
   });
 
-  it("cut off by the side is what it would be uncut", () => {
+  it("cut off by the side is what it would be uncut", async () => {
     const at = fc.integer({ min: -20, max: 170 });
-    fc.assert(
+    await fc.assert(
       fc.property(dots, at, at, (dots, x, y) => {
         // No pixel twice: the order of the opaque ones and the others is the sprite's own.
         const once = [...new Map(dots.map((dot) => [`${dot.x} ${dot.y}`, dot])).values()];
@@ -125,8 +125,8 @@ describe("a sprite", () => {
     );
   });
 
-  it("touches nothing, wherever nowhere is", () => {
-    fc.assert(
+  it("touches nothing, wherever nowhere is", async () => {
+    await fc.assert(
       fc.property(dots, anywhere, anywhere, (dots, x, y) => {
         const raster = rasterOf();
         blit(raster, spriteOf(dots), x, y);
@@ -165,8 +165,8 @@ const ends: fc.Arbitrary<Ends> = fc.tuple(anywhere, anywhere, anywhere, anywhere
 const isNear = (ends: Ends): boolean => ends.every((value) => Math.abs(value) < 1e6);
 
 describe("a line", () => {
-  it("keeps to its place, wherever it begins and ends, and marks what it touches", () => {
-    fc.assert(
+  it("keeps to its place, wherever it begins and ends, and marks what it touches", async () => {
+    await fc.assert(
       fc.property(ends, pen, (ends, pen) => {
         const raster = rasterOf();
         drawLine(raster, ...ends, pen);
@@ -180,8 +180,8 @@ describe("a line", () => {
     );
   });
 
-  it("without smooth sides keeps to its place too", () => {
-    fc.assert(
+  it("without smooth sides keeps to its place too", async () => {
+    await fc.assert(
       fc.property(ends, (ends) => {
         const raster = rasterOf();
         drawHairline(raster, ...ends, 0xff00ff00);
@@ -194,9 +194,9 @@ describe("a line", () => {
     );
   });
 
-  it("covers as much to either side, and is the same from either end", () => {
+  it("covers as much to either side, and is the same from either end", async () => {
     const near = fc.integer({ min: 30, max: 80 });
-    fc.assert(
+    await fc.assert(
       fc.property(near, near, near, near, fc.constantFrom(1, 2.5, 6), (ax, ay, bx, by, width) => {
         const pen = { rgb: 0xffffff, alpha: 1, width };
         const there = rasterOf();
@@ -249,8 +249,8 @@ describe("a line", () => {
   });
 });
 
-it("a circle is drawn around its middle, cut off by the sides, and marked", () => {
-  fc.assert(
+it("a circle is drawn around its middle, cut off by the sides, and marked", async () => {
+  await fc.assert(
     fc.property(anywhere, anywhere, fc.oneof(fc.nat(300), anywhere), (x, y, radius) => {
       const raster = rasterOf();
       drawEllipse(raster, x, y, radius, radius, { rgb: 0xffffff, alpha: 0.8, width: 2 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { NODE_FLAG, type Scene } from "../../core/picture/scene/index.ts";
@@ -155,8 +155,8 @@ describe("the painter", () => {
   it(
     "shows after any steps what it would show had it painted nothing before",
     { tags: "long" },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(seen, fc.array(step, { maxLength: 6 }), (first, steps) => {
           const { canvas, painter } = screen();
           let now = first;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   TILE,
@@ -19,9 +19,9 @@ const box = fc.tuple(
   fc.nat(120),
 );
 
-it("runs cover each marked tile once, and no other", () => {
+it("runs cover each marked tile once, and no other", async () => {
   const boxes = fc.array(box, { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(boxes, boxes, (before, now) => {
       const a = createTiles(WIDTH, HEIGHT);
       const b = createTiles(WIDTH, HEIGHT);
@@ -55,9 +55,9 @@ it("runs with a small gap between them are one, and still cover each marked tile
   ]);
 });
 
-it("blocks cover each marked tile once, and little else", () => {
+it("blocks cover each marked tile once, and little else", async () => {
   const boxes = fc.array(box, { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(boxes, boxes, fc.nat(30), (before, now, gap) => {
       const a = createTiles(WIDTH, HEIGHT);
       const b = createTiles(WIDTH, HEIGHT);
@@ -107,8 +107,8 @@ it("runs under each other are one block, until that would cover too much", () =>
   ]);
 });
 
-it("a box marks the tiles that it touches", () => {
-  fc.assert(
+it("a box marks the tiles that it touches", async () => {
+  await fc.assert(
     fc.property(box, ([left, top, w, h]) => {
       const tiles = createTiles(WIDTH, HEIGHT);
       markTiles(tiles, left, top, left + w, top + h);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   ADDRESS_LIMIT,
@@ -64,8 +64,8 @@ describe("parseExporter refuses, in one sentence that says what to do,", () => {
   });
 });
 
-test("whatever is typed, the answer is a sentence or a URL that parses to itself", () => {
-  fc.assert(
+test("whatever is typed, the answer is a sentence or a URL that parses to itself", async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.string({ unit: "binary" }),

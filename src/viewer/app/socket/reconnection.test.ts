@@ -1,5 +1,5 @@
 /** Random lives of a live source: what must hold whatever the network, the user and chance do. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
 import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
@@ -64,8 +64,8 @@ function explains(status: SourceStatus | undefined, hidden: boolean): boolean {
   return status?.type === "offline" && hidden && status.retryAt === undefined;
 }
 
-test("never two sockets, nor an attempt while hidden, nor rest without a stated reason", () => {
-  fc.assert(
+test("never two sockets, nor an attempt while hidden, nor rest without a stated reason", async () => {
+  await fc.assert(
     fc.property(life, ({ acts, url, ...prepared }) => {
       const environment = Object.assign(new FakeEnvironment(), prepared);
       const sink = createFakeSink();
@@ -104,8 +104,8 @@ test("never two sockets, nor an attempt while hidden, nor rest without a stated 
   );
 });
 
-test("an exporter that comes back is found within 20 s, whatever went before", () => {
-  fc.assert(
+test("an exporter that comes back is found within 20 s, whatever went before", async () => {
+  await fc.assert(
     fc.property(life, fc.boolean(), ({ acts, url, ...prepared }, isSilent) => {
       const environment = Object.assign(new FakeEnvironment(), prepared);
       const sink = createFakeSink();

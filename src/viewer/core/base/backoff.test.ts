@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MIN_DELAY_MS, MAX_DELAY_MS, backoffDelay } from "./backoff.ts";
 
@@ -15,8 +15,8 @@ test("the jitter is full: chance alone decides between floor and ceiling", () =>
   expect(backoffDelay(6, 0.5)).toBe((250 + 15_000) / 2);
 });
 
-test("no number of failures and no chance leads out of 250 ms to 15 s", () => {
-  fc.assert(
+test("no number of failures and no chance leads out of 250 ms to 15 s", async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0 }),
       fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),

@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { firstIndexWhere } from "./binary-search.ts";
 
-it("finds the index that a search from the beginning finds", () => {
+it("finds the index that a search from the beginning finds", async () => {
   const numbers = fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(numbers, fc.nat(20), fc.nat(60), (unsorted, least, start) => {
       const sorted = unsorted.toSorted((a, b) => a - b);
       const low = Math.min(start, sorted.length);

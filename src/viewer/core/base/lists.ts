@@ -6,7 +6,7 @@
  */
 const LONG = 20_000;
 
-/** Groups items by a key, like `Map.groupBy`, which Node 20 lacks. */
+/** Groups items by a key, like `Map.groupBy`, which the oldest browsers lack. */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
@@ -111,7 +111,7 @@ export function mapSome<Item, Result>(
 
 /**
  * Returns the value for a key, after creating and storing it if it is missing. This is
- * `Map.getOrInsertComputed`, which Node 20 lacks.
+ * `Map.getOrInsertComputed`, which the oldest browsers lack.
  */
 export function entryOf<Key, Value>(
   map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },

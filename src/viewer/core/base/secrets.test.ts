@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { PRINTED_SECRETS } from "../../../../tests/support/core/printed-secrets.ts";
 import { maskField, maskSecrets } from "./secrets.ts";
@@ -89,7 +89,7 @@ it.each([
   expect(maskSecrets(text)).toBe(text);
 });
 
-it("masks only the passwords among escaped URLs, however each is escaped", () => {
+it("masks only the passwords among escaped URLs, however each is escaped", async () => {
   const escape = fc.constantFrom<(url: string) => string>(
     (url) => url,
     encodeURIComponent,
@@ -106,7 +106,7 @@ it("masks only the passwords among escaped URLs, however each is escaped", () =>
     "root:SLOT@db:3306",
   );
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(escape, url)), (urls) => {
       const text = urls.map(([escaped, each]) => escaped(each)).join(" ");
       expect(maskSecrets(text.replaceAll("SLOT", "hunter2"))).toBe(text.replaceAll("SLOT", "***"));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
 import { terminalText, displayText } from "./text.ts";
 
@@ -46,8 +46,8 @@ describe("shown", () => {
     expect(displayText("ab🜁", 3)).not.toMatch(HALF_A_PAIR);
   });
 
-  it("is bounded, well formed and free of controls, whatever the text", () => {
-    fc.assert(
+  it("is bounded, well formed and free of controls, whatever the text", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary", maxLength: 200 }), fc.nat(100), (text, most) => {
         const result = displayText(text, most);
         expect(result.length).toBeLessThanOrEqual(most + 1);
@@ -86,8 +86,8 @@ describe("printable", () => {
     (text) => expect(terminalText(text)).toBe(text),
   );
 
-  it("is one line without controls, and JSON means the same, whatever the text", () => {
-    fc.assert(
+  it("is one line without controls, and JSON means the same, whatever the text", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary", maxLength: 200 }), (text) => {
         const line = terminalText(JSON.stringify(text));
         expect(line).not.toMatch(/\p{Control}|[\u200b-\u200f\u2028-\u202e\u2066-\u2069]/u);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { SEED } from "../../../../tests/support/core/seed.ts";
 import { instant } from "../base/index.ts";
@@ -82,7 +82,7 @@ test("a secret is neither shown nor passed on", () => {
   expect(redactFrame(frame)).not.toContain("hunter");
 });
 
-test(`any field may hold anything (seed ${SEED})`, () => {
+test(`any field may hold anything (seed ${SEED})`, async () => {
   const name = fc.constantFrom(
     "id",
     "kind",
@@ -99,10 +99,10 @@ test(`any field may hold anything (seed ${SEED})`, () => {
     maxKeys: 2,
   });
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fields, { maxLength: 20 }), (all) => {
       const cluster = after([
-        state({ requests: all.map((each, id) => ({ ...WRITE, id, ...each })) }),
+        state({ requests: all.map((each, id) => Object.assign({ ...WRITE, id }, each)) }),
       ]);
       const requests = requestsOf(cluster);
       expect(requests.length).toBeLessThanOrEqual(8);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { lettersThatFit, nameCutter } from "./cut-names.ts";
 
@@ -19,10 +19,10 @@ it("keeps each part that differs, however little room there is", () => {
   expect(names.map((name) => cut(name, 3))).toEqual(["…e…1…", "…e…2…", "…w…1…", "…w…2…"]);
 });
 
-it("never gives two names the same text, even if each has another room", () => {
+it("never gives two names the same text, even if each has another room", async () => {
   const text = fc.string({ unit: fc.constantFrom("a", "1", "0", ".", "…", "😀"), maxLength: 30 });
   const list = fc.uniqueArray(fc.tuple(text, fc.nat(24)), { selector: ([name]) => name });
-  fc.assert(
+  await fc.assert(
     fc.property(list, (pairs) => {
       const cut = nameCutter(() => pairs.map(([name]) => name));
       expect(new Set(pairs.map(([name, letters]) => cut(name, letters))).size).toBe(pairs.length);

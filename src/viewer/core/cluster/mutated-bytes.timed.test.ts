@@ -11,8 +11,9 @@ import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const FRAMES = shortOrLong(20_000, 250_000);
 
+const texts = await wireTexts(SEED);
+
 function* broken(seed: number): Generator<string> {
-  const texts = wireTexts(seed);
   const random = seededRandom(seed);
   for (let i = 0; i < FRAMES; i++) {
     yield mutatedBytes(random.oneOf(texts), random.oneOf(texts), random);

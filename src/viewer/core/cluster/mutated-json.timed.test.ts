@@ -11,8 +11,9 @@ import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const FRAMES = shortOrLong(12_000, 150_000);
 
+const texts = await wireTexts(SEED);
+
 function* broken(seed: number): Generator<string> {
-  const texts = wireTexts(seed);
   const random = seededRandom(seed);
   for (let i = 0; i < FRAMES; i++) yield mutatedJson(random.oneOf(texts), random);
 }

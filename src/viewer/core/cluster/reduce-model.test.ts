@@ -2,7 +2,7 @@
  * Any sequence of messages, cut and reconnected anywhere, gives what a naive reader of
  * docs/reference/export-api.md believes, who uses no code under test: folded in bursts, and one by one.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type Instant, instant } from "../base/index.ts";
 import { type Message, decode, encode } from "../protocol/index.ts";
@@ -87,8 +87,8 @@ const sizes = fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 1, maxLengt
 it(
   "bursts of any size, cut and reconnected anywhere, give the state of a naive reader",
   { tags: "long" },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(steps, sizes, (sequence, burstSizes) => {
         const reader = new NaiveReader();
         for (const [at, step] of sequence.entries()) reader.read(step, at);
@@ -103,8 +103,8 @@ it(
   },
 );
 
-it("frames in either dialect, batched or not, give the state of their messages", () => {
-  fc.assert(
+it("frames in either dialect, batched or not, give the state of their messages", async () => {
+  await fc.assert(
     fc.property(fc.array(anyMessage, { maxLength: 30 }), fc.nat(3), (messages, kind) => {
       const texts = messages.map((message) => encode(message, kind % 2 === 0 ? "spec" : "go"));
       const frames = kind < 2 ? texts : [`[${texts.join(",")}]`];
@@ -116,8 +116,8 @@ it("frames in either dialect, batched or not, give the state of their messages",
   );
 });
 
-it("the orders of a cluster are never given twice", () => {
-  fc.assert(
+it("the orders of a cluster are never given twice", async () => {
+  await fc.assert(
     fc.property(steps, (sequence) => {
       const { nodes, nextOrder } = oneByOne(sequence);
       const orders = new Set([...nodes.values()].map((node) => node.order));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { nameCutter } from "./cut-names.ts";
 import { shortNodeNames } from "./short-names.ts";
@@ -84,9 +84,9 @@ describe("a long name", () => {
     expect(new Set([a, b, c]).size).toBe(3);
   });
 
-  it("of any text stays different from the others, and short", () => {
+  it("of any text stays different from the others, and short", async () => {
     const name = fc.string({ unit: fc.constantFrom("a", "b", "-", "é", "م", "😀"), maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(name, { maxLength: 8 }), (names) => {
         const named = [...new Set(names.map((text) => text.trim()).filter((text) => text !== ""))];
         const short = shortened(...named).names;

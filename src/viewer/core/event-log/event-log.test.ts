@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../base/index.ts";
 import type { EventMessage } from "../protocol/index.ts";
@@ -198,9 +198,9 @@ describe("a note", () => {
 });
 
 describe("seqAt", () => {
-  it("is the first record at that instant or later, whatever the ring went through", () => {
+  it("is the first record at that instant or later, whatever the ring went through", async () => {
     const instants = fc.array(fc.nat(30), { maxLength: 1_500 });
-    fc.assert(
+    await fc.assert(
       fc.property(instants, fc.integer({ min: -2, max: 32 }), (steps, asked) => {
         const eventLog = createEventLog(1_024);
         const sorted = steps.toSorted((a, b) => a - b);
@@ -220,8 +220,8 @@ describe("traffic", () => {
     maxLength: 2_500,
   });
 
-  it("counts what a naive count counts, though the ring has forgotten", () => {
-    fc.assert(
+  it("counts what a naive count counts, though the ring has forgotten", async () => {
+    await fc.assert(
       fc.property(sent, (events) => {
         const eventLog = createEventLog(1_024);
         const counts = (): Map<string, number> => new Map();

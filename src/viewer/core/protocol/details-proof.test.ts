@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { kindOfDetails } from "./details-kind.ts";
 import { provenKind } from "./details-proof.ts";
@@ -103,9 +103,9 @@ it.each([
   expect(kindOf(sent)).toBe("vote-granted …");
 });
 
-it("never changes the name, whatever follows it", () => {
+it("never changes the name, whatever follows it", async () => {
   const name = fc.constantFrom("heartbeat", "RequestVote", "vote-granted");
-  fc.assert(
+  await fc.assert(
     fc.property(name, fc.jsonValue(), (type, rest) => {
       for (const sent of [{ type, rest }, `${type} 1 ${JSON.stringify(rest)}`]) {
         expect(withoutUnread(kindOf(sent))).toBe(kindOfDetails(sent));

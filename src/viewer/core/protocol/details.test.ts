@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { assert } from "../base/index.ts";
 import {
@@ -52,8 +52,8 @@ it("takes null for no details", () => {
   expect(eventWith(null).details).toBe("");
 });
 
-it("passes any details on as they were sent", () => {
-  fc.assert(
+it("passes any details on as they were sent", async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.jsonValue(), fc.string({ unit: "binary" })), (sent) => {
       expect(encode(eventWith(sent))).toContain(`"details":${JSON.stringify(sent ?? "")}`);
     }),

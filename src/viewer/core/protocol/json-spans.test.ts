@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseJson } from "../base/index.ts";
 import { jsonSpans } from "./json-spans.ts";
@@ -42,9 +42,9 @@ it.each([
   expect(valuesIn(text)).toEqual(values);
 });
 
-it("finds any object, however it is indented", () => {
+it("finds any object, however it is indented", async () => {
   const indent = fc.constantFrom("", " ", "\t", "\r\n");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue({ stringUnit: "binary" }), indent, (value, space) => {
       const source = JSON.stringify({ value }, null, space);
       expect(valuesIn(`apply ${source} at 7`)).toEqual([source]);
@@ -52,7 +52,7 @@ it("finds any object, however it is indented", () => {
   );
 });
 
-it("agrees with JSON.parse about damaged values", () => {
+it("agrees with JSON.parse about damaged values", async () => {
   const piece = fc.constantFrom(
     ...String.raw`{"a": ["a", {"a":1} ["a"] [] {} { } [ ] " \" \\ \u00e9 \x , : 0 -1.5e3 . null`.split(
       " ",
@@ -61,7 +61,7 @@ it("agrees with JSON.parse about damaged values", () => {
     "\n",
   );
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 16, size: "max" }), (pieces) => {
       const text = pieces.join("");
       expect(valuesIn(text)).toEqual(valuesByTrial(text));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { positionOfGreeting } from "../../../../tests/support/relay/client-log.ts";
 import { writeGreeting } from "./greeting.ts";
@@ -27,9 +27,9 @@ const exporter = fc.record(
 const why = fc.constantFrom("joined", "resumed", "lost", "slow");
 
 describe("a packet", () => {
-  test("is read as it was written, whatever the texts hold", () => {
+  test("is read as it was written, whatever the texts hold", async () => {
     const texts = fc.array(fc.string({ unit: "binary" }), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(position, texts, (at, texts) => {
         const lengths = texts.map(({ length }) => length);
         const read = readPacket(writeFramesHeader(at, lengths) + texts.join(""));
@@ -37,7 +37,7 @@ describe("a packet", () => {
       }),
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(
         position,
         why,
@@ -76,9 +76,9 @@ describe("a packet", () => {
     }
   });
 
-  test("that is none is answered with a sentence, and nothing throws", () => {
+  test("that is none is answered with a sentence, and nothing throws", async () => {
     const whole = `${writeFramesHeader({ epoch: "e", seq: 1 }, [2, 3])}{}[1]`;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.string(), (at, other) => {
         const mutated = whole.slice(0, at) + other + whole.slice(at + 1);
         const read = readPacket(mutated);
@@ -109,8 +109,8 @@ describe("a packet", () => {
 });
 
 describe("a position", () => {
-  test("is read as it was written", () => {
-    fc.assert(
+  test("is read as it was written", async () => {
+    await fc.assert(
       fc.property(position, (at) => {
         expect(parsePosition(positionText(at))).toEqual(at);
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../base/index.ts";
 import { readPast, writePast } from "./past.ts";
@@ -18,9 +18,9 @@ describe("the past", () => {
     expect(readPast(wire)?.frames.map((frame) => frame.wire)).toEqual(["a", "e"]);
   });
 
-  it("is in no other message, whatever it holds", () => {
+  it("is in no other message, whatever it holds", async () => {
     const value = fc.oneof(fc.jsonValue(), fc.constant([[1, "x"]]));
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, value, (past, start, now) => {
         const read = readPast(JSON.stringify({ past, start, now }));
         if (read !== undefined) expect(typeof read.start).toBe("number");

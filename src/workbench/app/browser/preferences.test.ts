@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodePosition } from "../../../viewer/core/base/index.ts";
 import { parseExporter } from "../../../viewer/app/socket/index.ts";
@@ -36,7 +36,7 @@ describe("preferences", () => {
     expect(next.loadPositions({ type: "recording", title: "x" })).toEqual(new Map());
   });
 
-  it("of places is the same again however often it goes round", () => {
+  it("of places is the same again however often it goes round", async () => {
     const place = fc.record({
       x: fc.double({ min: -99_999, max: 99_999, noNaN: true }),
       y: fc.double({ min: -99_999, max: 99_999, noNaN: true }),
@@ -44,7 +44,7 @@ describe("preferences", () => {
     });
 
     const entry = fc.tuple(fc.string({ unit: "binary", maxLength: 40 }), place);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(entry, { minLength: 1, maxLength: 20 }), (entries) => {
         const preferences = createPreferences({ localStorage: storage() });
         const places = new Map(entries);
@@ -163,8 +163,8 @@ describe("storage that is broken", () => {
     `[${"[".repeat(3_000)}${"]".repeat(3_000)}]`,
   ])("does no harm: %.40s", (text) => loaded(text));
 
-  it("does no harm, whatever JSON it holds", () => {
-    fc.assert(fc.property(fc.json(), loaded));
+  it("does no harm, whatever JSON it holds", async () => {
+    await fc.assert(fc.property(fc.json(), loaded));
   });
 
   it.each([

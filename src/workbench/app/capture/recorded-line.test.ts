@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../../viewer/core/base/index.ts";
 import { usedBytes } from "../../../../tests/support/core/index.ts";
@@ -19,8 +19,8 @@ it("records a gap from the end of a stream, but only once the stream goes on", (
   expect(lines).toEqual(["100 lost", "910 open"]);
 });
 
-it("keeps what came last, whole and in order, within its bound", () => {
-  fc.assert(
+it("keeps what came last, whole and in order, within its bound", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(400), { maxLength: 200 }), (lengths) => {
       const recent = new RecentFrames(false, 5_000);
       const all = lengths.map((length, n) => {

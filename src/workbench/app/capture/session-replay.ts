@@ -84,6 +84,7 @@ export class SessionReplay {
 
       if (session !== undefined && read > 0) {
         // The cards are cached, so they can be worked out in a task before the one that renders them.
+        // oxlint-disable-next-line typescript/no-meaningless-void-operator -- the getter does the work
         void sessionHistory(session).cards;
         await slices.next();
       }

@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { instant } from "../../../viewer/core/base/index.ts";
 import { MemoryStorage } from "./memory-storage.ts";
@@ -77,7 +77,7 @@ it(
     );
 
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 80 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 80 }), async (steps) => {
         const shelf = new MemoryStorage();
         const limits = { bytes: 4_000, letters: 200_000, waiting: 300_000 };
         const { writer, say } = writing(shelf, limits);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type EmbedRequest, TEXT_LIMIT, readRequest } from "./embed-request.ts";
 
@@ -84,11 +84,11 @@ describe("what the page around asks for", () => {
     expect(ask?.ok === false && ask.error).toContain("version 1");
   });
 
-  test("what is not meant for us is none of our business, and nothing throws", () => {
+  test("what is not meant for us is none of our business, and nothing throws", async () => {
     for (const data of [undefined, null, 1, "raftglass", [], {}, { type: "ping" }]) {
       expect(readRequest(data)).toBeUndefined();
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.object(), fc.anything(), (message, id) => {
         const parsed = readRequest({ ...message, raftglass: 1, id });
         expect(["string", "number", "undefined"]).toContain(typeof parsed?.id);

@@ -2,7 +2,7 @@
  * The picture and every figure at an instant, after any walk of the playhead, are those of a fresh
  * fold up to that instant.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../viewer/core/base/index.ts";
 import { encode } from "../../../viewer/core/protocol/index.ts";
@@ -144,8 +144,8 @@ function walked(
 }
 
 describe("what is seen after any walk through time", () => {
-  it("is what a fresh fold up to there shows, for any stream", { tags: "long" }, () => {
-    fc.assert(
+  it("is what a fresh fold up to there shows, for any stream", { tags: "long" }, async () => {
+    await fc.assert(
       fc.property(script, walk, (came, moves) => {
         const source = createSessionFixture();
         for (const one of came) source.receive(one);
@@ -156,9 +156,9 @@ describe("what is seen after any walk through time", () => {
     );
   });
 
-  it("and for the capture of a real cluster", { tags: "long" }, () => {
+  it("and for the capture of a real cluster", { tags: "long" }, async () => {
     const came = captureFrames().map(({ at, wire }) => ({ at, wire }));
-    fc.assert(
+    await fc.assert(
       fc.property(walk, (moves) => {
         const source = createSessionFixture();
         for (const one of came) source.receive(one);
@@ -202,7 +202,7 @@ describe("what is seen after any walk through time", () => {
     );
   });
 
-  it("and where most of a stream is forgotten, for any", () => {
+  it("and where most of a stream is forgotten, for any", async () => {
     // As in a cluster that works: now and then one of many messages is another one.
     const burst = fc.tuple(fc.integer({ min: 1, max: 900 }), fc.nat(3), step);
     const long = fc.array(burst, { minLength: 1, maxLength: 12 }).map((bursts) => {
@@ -216,7 +216,7 @@ describe("what is seen after any walk through time", () => {
       ]);
     });
 
-    fc.assert(
+    await fc.assert(
       fc.property(long, walk, (came, moves) => {
         const source = createSessionFixture(1_024);
         for (const one of came) source.receive(one);

@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../viewer/core/base/index.ts";
 import { createAnnouncer } from "./announcer.ts";
 
 describe("the announcer", () => {
-  it("says the newest sentence, at most one in 2 s, whatever it is asked to", () => {
+  it("says the newest sentence, at most one in 2 s, whatever it is asked to", async () => {
     const step = fc.record({ after: fc.nat(900), says: fc.option(fc.string({ minLength: 1 })) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
         const announcer = createAnnouncer();
         const said: number[] = [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../viewer/core/base/index.ts";
 import { EMPTY_CLUSTER, markStale, reduce } from "../../../viewer/core/cluster/index.ts";
@@ -317,37 +317,41 @@ describe("a connection", () => {
   });
 });
 
-it("has the same cluster as a plain fold, for any bursts and connections", { tags: "long" }, () => {
-  const step = fc.oneof(
-    { weight: 8, arbitrary: anyMessage },
-    { weight: 1, arbitrary: fc.constant("reconnected" as const) },
-    { weight: 3, arbitrary: fc.constant("published" as const) },
-    { weight: 1, arbitrary: fc.constant("nonsense" as const) },
-  );
+it(
+  "has the same cluster as a plain fold, for any bursts and connections",
+  { tags: "long" },
+  async () => {
+    const step = fc.oneof(
+      { weight: 8, arbitrary: anyMessage },
+      { weight: 1, arbitrary: fc.constant("reconnected" as const) },
+      { weight: 3, arbitrary: fc.constant("published" as const) },
+      { weight: 1, arbitrary: fc.constant("nonsense" as const) },
+    );
 
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
-      const { say, wire, status, lost, state: appState, publish } = opened();
-      status("open", 0);
-      let plain = EMPTY_CLUSTER;
-      for (const [at, what] of steps.entries()) {
-        if (what === "published") {
-          publish(at);
-        } else if (what === "nonsense") {
-          wire(at, '[{"type":"state","data":{"nodes":3}},1]');
-        } else if (what === "reconnected") {
-          lost(at);
-          status("open", at);
-          plain = markStale(plain);
-        } else {
-          say(at, what);
-          plain = reduce(plain, what, instant(at));
+    await fc.assert(
+      fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
+        const { say, wire, status, lost, state: appState, publish } = opened();
+        status("open", 0);
+        let plain = EMPTY_CLUSTER;
+        for (const [at, what] of steps.entries()) {
+          if (what === "published") {
+            publish(at);
+          } else if (what === "nonsense") {
+            wire(at, '[{"type":"state","data":{"nodes":3}},1]');
+          } else if (what === "reconnected") {
+            lost(at);
+            status("open", at);
+            plain = markStale(plain);
+          } else {
+            say(at, what);
+            plain = reduce(plain, what, instant(at));
+          }
         }
-      }
 
-      publish(1_000);
-      expect(appState().cluster).toEqual(plain);
-    }),
-    { numRuns: 300 },
-  );
-});
+        publish(1_000);
+        expect(appState().cluster).toEqual(plain);
+      }),
+      { numRuns: 300 },
+    );
+  },
+);

@@ -1,5 +1,5 @@
 import { gunzipSync, gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { packTar } from "modern-tar";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../viewer/core/base/index.ts";
@@ -246,7 +246,7 @@ describe("in pieces of any length", () => {
     );
 
     await fc.assert(
-      fc.asyncProperty(texts, forms, fc.integer({ min: 1, max: 99 }), async (all, form, length) => {
+      fc.property(texts, forms, fc.integer({ min: 1, max: 99 }), async (all, form, length) => {
         const text = headerLine({}) + all.map(line).join("");
         expect(await readInputs(fileOf("a", form(text), length))).toMatchObject({ text });
       }),
@@ -256,7 +256,7 @@ describe("in pieces of any length", () => {
 
   it("messages are what they were, however they are printed", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.jsonValue(), { maxLength: 8 }),
         fc.constantFrom(undefined, 1),
         fc.boolean(),

@@ -63,6 +63,7 @@ const NATS = {
   holdMs: 20_000,
 };
 
+/* oxlint-disable typescript/no-unsafe-class-instance-assignment -- an outage of any cluster suits each */
 export const OUTAGE_RUNS: readonly OutageRun[] = [
   ...runsOf(ETCD, Etcd, [
     ...any.majorityLost(),

@@ -55,7 +55,9 @@ async function watched(...members: readonly FakeMember[]) {
 
   const until = (holds: (facts: ClusterFacts) => boolean): Promise<ClusterFacts> =>
     new Promise((resolve) => {
-      look = (facts) => void (holds(facts) && resolve(facts));
+      look = (facts) => {
+        if (holds(facts)) resolve(facts);
+      };
     });
 
   const find = (facts: ClusterFacts, kind: string): Symptom | undefined =>

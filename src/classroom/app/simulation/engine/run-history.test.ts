@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   type Action,
@@ -39,8 +39,8 @@ function went(history: RunHistory, at: number): void {
   expect(history.forward(at, FAR)).toBe(true);
 }
 
-it("after any commands, the run replays to the same world", () => {
-  fc.assert(
+it("after any commands, the run replays to the same world", async () => {
+  await fc.assert(
     fc.property(fc.array(anyDeed, { maxLength: 12 }), (commands) => {
       const history = new RunHistory(SETUP);
       for (const command of commands) {
@@ -62,11 +62,11 @@ it("after any commands, the run replays to the same world", () => {
   );
 });
 
-it("advances to the same result with any budget", () => {
+it("advances to the same result with any budget", async () => {
   const whole = new RunHistory(SETUP);
   whole.forward(5_000_000, FAR);
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 700 }), (budget) => {
       const sliced = new RunHistory(SETUP);
       for (let slices = 0; !sliced.forward(5_000_000, budget); slices += 1) {

@@ -241,7 +241,7 @@ describe("actions from outside", () => {
     }
   });
 
-  it("never throw, in any order", { tags: "long" }, () => {
+  it("never throw, in any order", { tags: "long" }, async () => {
     const node = fc.integer({ min: 1, max: 7 });
     const hostAction = fc.record({
       type: fc.constantFrom(
@@ -287,7 +287,7 @@ describe("actions from outside", () => {
       fc.integer({ min: 0, max: 300_000 }),
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), fc.array(move, { maxLength: 40 }), (seed, moves) => {
         let world = createWorld(setupOf({ seed, snapshotEvery: 4, duplication: 50 }));
         for (const [action, wait] of moves) {

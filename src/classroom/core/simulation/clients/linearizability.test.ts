@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, test } from "vitest";
 import type { Operation } from "../world/operation.ts";
 import { findOrder, linearizabilityViolation } from "./linearizability.ts";
@@ -80,7 +80,7 @@ it("checks a long history of a register quickly", () => {
 });
 
 /** Simulates a register in which each operation takes effect at one instant. */
-it("accepts every history of a real register", () => {
+it("accepts every history of a real register", async () => {
   const anyOperation = fc.record({
     at: fc.nat(50),
     early: fc.nat(10),
@@ -89,7 +89,7 @@ it("accepts every history of a real register", () => {
     isAnswered: fc.boolean(),
   });
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyOperation, { maxLength: 30 }), (operations) => {
       let value = "";
       const history = operations

@@ -53,8 +53,8 @@ describe("captions in the text of a run", () => {
     );
   });
 
-  it("come back from an address as they were typed", { tags: "long" }, () => {
-    fc.assert(
+  it("come back from an address as they were typed", { tags: "long" }, async () => {
+    await fc.assert(
       fc.property(captions, (captions) => {
         const run = { ...RUN, captions };
         const { hash } = new URL(`http://localhost/#${encodeRun(run)}`);
@@ -92,9 +92,9 @@ describe("captions in the text of a run", () => {
     expect(refusalOf(text)).toBe(sentence);
   });
 
-  it("are, after any damage, refused with a sentence or valid", { tags: "long" }, () => {
+  it("are, after any damage, refused with a sentence or valid", { tags: "long" }, async () => {
     const put = fc.constantFrom("", ",", "!", "*", "'", "9", "-", "null", "%", "%5Cn", "!*", "()");
-    fc.assert(
+    await fc.assert(
       fc.property(captions, fc.nat(), fc.nat(4), put, (captions, place, length, put) => {
         const good = encodeRun({ ...RUN, captions });
         const at = place % good.length;
@@ -117,12 +117,12 @@ describe("the cover of a lesson", () => {
     cover: { title, isForStudents },
   });
 
-  it("keeps any title in the student's link", () => {
+  it("keeps any title in the student's link", async () => {
     const property = fc.property(line(CAPTION_LIMITS.title), (title) => {
       const text = runTextForStudents(encodeRun(titled(title)));
       expect(decodeRun(text)).toEqual({ ok: true, value: titled(title, true) });
     });
-    fc.assert(property, SEEDED);
+    await fc.assert(property, SEEDED);
   });
 
   it.each(["x".repeat(61), "a\u202eb"])("refuses the title %j", (title) => {

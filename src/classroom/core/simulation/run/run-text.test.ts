@@ -93,9 +93,9 @@ describe("a run as text", () => {
     }
   });
 
-  it("never throws, even when damaged", () => {
+  it("never throws, even when damaged", async () => {
     const good = encodeRun(runOf(ACTIONS));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat({ max: good.length }), fc.string({ maxLength: 3 }), (at, put) => {
         const decoded = decodeRun(good.slice(0, at) + put + good.slice(at + 1));
         if (decoded.ok) replay({ ...decoded.value, until: 0 }, { maxSteps: 10 });

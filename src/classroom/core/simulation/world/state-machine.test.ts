@@ -61,8 +61,8 @@ describe("the state machine", () => {
     expect(machineFrom(snapshot)).toEqual(machine);
   });
 
-  it("reads every command as it was written", () => {
-    fc.assert(
+  it("reads every command as it was written", async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(), KEY, fc.string(), (client, sequence, key, value) => {
         const command = { client, sequence, key, value };
         expect(parseCommand(commandText(command))).toEqual(command);

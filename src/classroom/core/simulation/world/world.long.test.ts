@@ -56,7 +56,7 @@ describe("a world", () => {
   });
 
   it("is the same for the same seed, in every JavaScript engine", () => {
-    // Fixed values: Node 20, 22, 24 and Chromium must all produce them. Links depend on them.
+    // Fixed values: Node and Chromium must both produce them. Links depend on them.
     expect(traceOf(1, 10, "etcd")).toBe(
       "acf255cf952ca1d9a63172ee3e3dc423cef2f49230570357afd54b0ea776ea5a",
     );

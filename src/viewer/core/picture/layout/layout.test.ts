@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance, instant } from "../../base/index.ts";
 import { type Cluster, markStale, reduce } from "../../cluster/index.ts";
@@ -46,8 +46,8 @@ describe("nothing jumps", () => {
     return reduce(cluster, { type: "nodechange", action: "update", node }, instant(1));
   };
 
-  it("when roles change, a state is repeated, or the connection comes back", () => {
-    fc.assert(
+  it("when roles change, a state is repeated, or the connection comes back", async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
         let cluster = clusterOf(...names(5));
         const layout = settled(cluster);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance, instant } from "../../base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../cluster/index.ts";
@@ -78,11 +78,11 @@ it("fifteen nodes use the width of a wide stage", () => {
 it(
   "any split fits any stage, with a line between its sides, whatever came before",
   { tags: "long" },
-  () => {
+  async () => {
     const groups = fc.array(fc.nat(2), { minLength: 1, maxLength: 15, size: "max" });
     const layout = createLayout();
 
-    fc.assert(
+    await fc.assert(
       fc.property(groups, fc.constantFrom(...STAGES), (groupOf, size) => {
         const uuids = names(groupOf.length);
         const sides = [...new Set(groupOf)].map((g) => uuids.filter((_, i) => groupOf[i] === g));

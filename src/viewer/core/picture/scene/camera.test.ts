@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   type Camera,
@@ -25,8 +25,8 @@ const camera: fc.Arbitrary<Camera> = fc.record({
 const size = fc.record({ width: fc.integer({ min: 300, max: 4_000 }), height: fc.nat(3_000) });
 
 describe("a camera", () => {
-  it("shows a point where it finds it again", () => {
-    fc.assert(
+  it("shows a point where it finds it again", async () => {
+    await fc.assert(
       fc.property(camera, size, point, (camera, size, at) => {
         const back = toWorld(camera, size, toScreen(camera, size, at));
         expect(back.x).toBeCloseTo(at.x, 6);
@@ -35,9 +35,9 @@ describe("a camera", () => {
     );
   });
 
-  it("zooms around the point under the pointer, by any factor, within its bounds", () => {
+  it("zooms around the point under the pointer, by any factor, within its bounds", async () => {
     const factor = fc.oneof(real(0.01, 100), fc.constantFrom(0, 1e-300, 1e300, Infinity));
-    fc.assert(
+    await fc.assert(
       fc.property(camera, size, point, factor, (camera, size, at, factor) => {
         const held = toWorld(camera, size, at);
         const next = zoomCamera(camera, size, factor, at);
@@ -50,8 +50,8 @@ describe("a camera", () => {
     );
   });
 
-  it("pans by as many pixels as the pointer went", () => {
-    fc.assert(
+  it("pans by as many pixels as the pointer went", async () => {
+    await fc.assert(
       fc.property(camera, size, point, point, (camera, size, at, by) => {
         const before = toScreen(camera, size, at);
         const after = toScreen(panCamera(camera, by.x, by.y), size, at);
@@ -61,8 +61,8 @@ describe("a camera", () => {
     );
   });
 
-  it("goes from one place to another and arrives", () => {
-    fc.assert(
+  it("goes from one place to another and arrives", async () => {
+    await fc.assert(
       fc.property(camera, camera, real(0, 1), (from, to, share) => {
         expect(isSameCamera(interpolateCamera(from, to, 1), to)).toBe(true);
         expect(isSameCamera(interpolateCamera(from, to, 0), from)).toBe(true);
@@ -81,9 +81,9 @@ describe("a fit", () => {
     expect(fitCamera(x, y, { width: 800, height: 600 })).toEqual(INITIAL_CAMERA);
   });
 
-  it("shows every node that was dragged further out, too", () => {
+  it("shows every node that was dragged further out, too", async () => {
     const points = fc.array(point, { minLength: 1, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(points, fc.integer({ min: 400, max: 4_000 }), (points, width) => {
         const screen = { width, height: 700 };
         const x = Float32Array.from(points, ({ x }) => x);
@@ -118,8 +118,8 @@ describe("a camera that the user drags", () => {
     expect(confineCamera(among, x, y, screen)).toBe(among);
   });
 
-  it("can't lose sight of a lone node, and keeps its zoom", () => {
-    fc.assert(
+  it("can't lose sight of a lone node, and keeps its zoom", async () => {
+    await fc.assert(
       fc.property(camera, point, (dragged, node) => {
         const confined = confineCamera(
           dragged,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
 import { MAX_PACKETS } from "./packets-in-flight.ts";
@@ -180,9 +180,9 @@ describe("too much to be read", () => {
     expect(scene.packets.count).toBeLessThanOrEqual(MAX_PACKETS);
   });
 
-  it("counts all: what is drawn, times what it stands for, is what flies", () => {
+  it("counts all: what is drawn, times what it stands for, is what flies", async () => {
     const lanes = fc.array(fc.integer({ min: 0, max: 300 }), { minLength: 3, maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(lanes, (counts) => {
         const fixture = createPictureFixture(["a", "b", "c"]);
         const pairs = ["ab", "bc", "ca"];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NODE_STATUSES } from "../theme/index.ts";
 import { createSceneComposer } from "./compose-scene.ts";
@@ -128,7 +128,7 @@ describe("the picture", () => {
   it(
     "is a function of event log, instant, positions and selection: however one came there",
     { tags: "long" },
-    () => {
+    async () => {
       const sent = fc.record({
         at: fc.nat(3_000),
         ends: fc.tuple(fc.constantFrom(...FIVE, "", "ghost"), fc.constantFrom(...FIVE)),
@@ -147,7 +147,7 @@ describe("the picture", () => {
       });
 
       const walk = fc.array(compose, { minLength: 1, maxLength: 8 });
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(sent, { maxLength: 60 }), walk, (events, looks) => {
           const fixture = createPictureFixture(FIVE);
           for (const { at, ends, ...more } of events.toSorted((a, b) => a.at - b.at)) {

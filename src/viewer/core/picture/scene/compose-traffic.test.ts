@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   arrowsOf,
@@ -272,9 +272,9 @@ it.each(["write-request", "any text"])(
 );
 
 describe("causal order", () => {
-  it("lets no packet leave before the preceding one in the other direction has landed", () => {
+  it("lets no packet leave before the preceding one in the other direction has landed", async () => {
     const sent = fc.tuple(fc.nat(400), fc.boolean(), fc.constantFrom("ping", "ack", "ping-reply"));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(sent, { maxLength: 12 }), (events) => {
         const { send, flights } = cluster("ab");
         let at = 0;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
 import {
@@ -17,8 +17,8 @@ const burst = fc.record({
 });
 
 describe("reading on from frame to frame", () => {
-  it("shows what reading everything again would show", { tags: "long" }, () => {
-    fc.assert(
+  it("shows what reading everything again would show", { tags: "long" }, async () => {
+    await fc.assert(
       fc.property(fc.array(burst, { maxLength: 40 }), fc.boolean(), (bursts, isLossy) => {
         const fixture = createPictureFixture(["a", "b", "c", "d"]);
         const compose = createSceneComposer(fixture.eventLog);

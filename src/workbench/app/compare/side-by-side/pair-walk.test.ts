@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../../../viewer/core/base/index.ts";
 import { PastObserver } from "../../../core/history/playhead/index.ts";
@@ -40,57 +40,51 @@ it(
 
     const start = fc.integer({ min: -5_000, max: 5_000 });
     await fc.assert(
-      fc.asyncProperty(
-        roles,
-        roles,
-        start,
-        fc.array(act, { maxLength: 25 }),
-        async (x, y, by, acts) => {
-          const { pair, ticker, a, b, state, one, other } = await openPair(
-            text(NOON, x),
-            text(NOON + by, y),
-          );
+      fc.property(roles, roles, start, fc.array(act, { maxLength: 25 }), async (x, y, by, acts) => {
+        const { pair, ticker, a, b, state, one, other } = await openPair(
+          text(NOON, x),
+          text(NOON + by, y),
+        );
 
-          const past = [one, other].map(({ store }) => {
-            const journal = store.getState().session?.journal;
-            if (journal === undefined) throw new Error("nothing is open");
-            return new PastObserver(journal);
-          });
-          for (const [what, size] of acts) {
-            if (what === "play") {
-              pair.play();
-            } else if (what === "pause") {
-              pair.pause();
-            } else if (what === "seek") {
-              pair.seek(instant(size - 3_000));
-            } else if (what === "step") {
-              pair.step(1, "message");
-            } else if (what === "back") {
-              pair.step(-1, "change");
-            } else if (what === "speed") {
-              pair.setSpeed(size % 2 === 0 ? 4 : 0.5);
-            } else if (what === "shift") {
-              pair.shiftBy(size - 4_500);
-            } else {
-              ticker.pass(size % 1_000);
-            }
-
-            const { at, alignment, spots } = state();
-            const inB = at - alignment.shiftMs;
-            expect(a().at).toBe(spots[0].at);
-            expect(b().at).toBe(spots[1].at);
-            if (spots[0].where === "within") expect(a().at).toBeCloseTo(at, 2);
-            if (spots[1].where === "within") expect(b().at).toBeCloseTo(inB, 2);
-
-            [a(), b()].forEach((picture, index) => {
-              expect(picture.cluster).toEqual(past[index]?.at(instant(picture.at)).cluster);
-              expect(picture.greyed).toBe(spots[index]?.where !== "within");
-            });
+        const past = [one, other].map(({ store }) => {
+          const journal = store.getState().session?.journal;
+          if (journal === undefined) throw new Error("nothing is open");
+          return new PastObserver(journal);
+        });
+        for (const [what, size] of acts) {
+          if (what === "play") {
+            pair.play();
+          } else if (what === "pause") {
+            pair.pause();
+          } else if (what === "seek") {
+            pair.seek(instant(size - 3_000));
+          } else if (what === "step") {
+            pair.step(1, "message");
+          } else if (what === "back") {
+            pair.step(-1, "change");
+          } else if (what === "speed") {
+            pair.setSpeed(size % 2 === 0 ? 4 : 0.5);
+          } else if (what === "shift") {
+            pair.shiftBy(size - 4_500);
+          } else {
+            ticker.pass(size % 1_000);
           }
 
-          pair.close();
-        },
-      ),
+          const { at, alignment, spots } = state();
+          const inB = at - alignment.shiftMs;
+          expect(a().at).toBe(spots[0].at);
+          expect(b().at).toBe(spots[1].at);
+          if (spots[0].where === "within") expect(a().at).toBeCloseTo(at, 2);
+          if (spots[1].where === "within") expect(b().at).toBeCloseTo(inB, 2);
+
+          [a(), b()].forEach((picture, index) => {
+            expect(picture.cluster).toEqual(past[index]?.at(instant(picture.at)).cluster);
+            expect(picture.greyed).toBe(spots[index]?.where !== "within");
+          });
+        }
+
+        pair.close();
+      }),
       { numRuns: 60 },
     );
   },

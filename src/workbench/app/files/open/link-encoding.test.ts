@@ -1,5 +1,5 @@
 import { deflateRawSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
 import { deflateText, toBase64Url, inflateLink } from "./link-encoding.ts";
 
@@ -8,7 +8,7 @@ const linked = async (text: string): Promise<string> => toBase64Url(await deflat
 describe("a text in a link", () => {
   it("comes out as it went in, and needs no escape in an address", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: "grapheme" }), async (text) => {
+      fc.property(fc.string({ unit: "grapheme" }), async (text) => {
         const compressed = await linked(text);
         expect(new URL(`http://h/#recording=${compressed}`).hash).toBe(`#recording=${compressed}`);
         expect(await inflateLink(compressed)).toEqual({ ok: true, value: text });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createLineWriter, headerLine } from "../../../core/stream/recording/index.ts";
 import { instant } from "../../../../viewer/core/base/index.ts";
@@ -82,8 +82,8 @@ test("a long one is read in slices, so that the page can handle input", () => {
   expect(sink.frames).toHaveLength(2_000);
 });
 
-test("each frame of any recording is emitted once, in order, at its instant", () => {
-  fc.assert(
+test("each frame of any recording is emitted once, in order, at its instant", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(3_000), { minLength: 1, maxLength: 40 }), (gaps) => {
       let at = 0;
       const ats = gaps.map((gap) => {

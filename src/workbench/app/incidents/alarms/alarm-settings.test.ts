@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, describe, expect, it, test, vi } from "vitest";
 import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "../../../core/history/tell/alarms/index.ts";
 import { createAppStore } from "../../store/index.ts";
@@ -68,8 +68,8 @@ describe("the alarm settings", () => {
     expect(() => saveSettings(FIRST)).not.toThrow();
   });
 
-  it("are two switches and an allowed time, whatever the storage holds", () => {
-    fc.assert(
+  it("are two switches and an allowed time, whatever the storage holds", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (json) => {
         const { notify, sound, patienceMs, ...more } = parseSettings(json);
         expect([typeof notify, typeof sound, more]).toEqual(["boolean", "boolean", {}]);

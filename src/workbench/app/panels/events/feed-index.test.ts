@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { instant, randomFrom } from "../../../../viewer/core/base/index.ts";
 import { type ClusterNode, EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
@@ -102,7 +102,7 @@ test("records that the timeline drops leave the list, also while it is paused", 
 test(
   "reading in bursts gives the same list as reading everything at once",
   { tags: "long" },
-  () => {
+  async () => {
     const words = ["x", "y", "z"];
     const filters: FeedFilter[] = [
       ALL,
@@ -113,7 +113,7 @@ test(
     ];
 
     const bursts = fc.array(fc.integer({ min: 0, max: 700 }), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), bursts, fc.constantFrom(...filters), (seed, sizes, filter) => {
         const random = randomFrom(seed);
         const word = (): string => words[Math.floor(random() * 3)] ?? "x";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { splitVerbatim } from "./verbatim.ts";
 
@@ -19,9 +19,9 @@ it.each([
   expect(shown.join("")).toBe(marked);
 });
 
-it("loses and adds nothing", () => {
+it("loses and adds nothing", async () => {
   const piece = fc.constantFrom(...NAMES, " ", "-", "“", "”", "'s", ".", ":", "1", "(", "\n");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: piece, maxLength: 30 }), (text) => {
       const parts = splitVerbatim(text, NAMES);
       expect(parts.map((part) => part.text).join("")).toBe(text);

@@ -1,5 +1,5 @@
 /** The observer's earlier state is rebuilt from a journal that may keep few of its frames. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { SharedMemory } from "../../stream/journal/journal.ts";
 import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
@@ -171,8 +171,8 @@ describe("the observer's state at an earlier instant", () => {
   it(
     "is a fresh fold up to there, for any mix of frames, however little is kept",
     { tags: "long" },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.array(act, { minLength: 1, maxLength: 24 }), (acts) => {
           const live = createLive(30_000);
           const past = new PastObserver(live.journal);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../../../viewer/core/base/index.ts";
 import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
@@ -10,7 +10,7 @@ const NAMES = ["a", "b", "c", "d", "e"] as const;
 it(
   "counts what a naive count counts, wherever it goes, while the oldest are forgotten",
   { tags: "long" },
-  () => {
+  async () => {
     const eventLog = createEventLog(65_536);
     const sent: (readonly [number, number])[] = [];
 
@@ -53,7 +53,7 @@ it(
     say(70_000);
     look(0);
 
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(9_000), fc.double({ min: 0, max: 1, noNaN: true })), {
           maxLength: 8,

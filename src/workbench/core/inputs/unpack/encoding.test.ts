@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { fileOf, readInputs } from "../../../../../tests/support/core/index.ts";
 import { PieceDecoder, decodeText } from "./encoding.ts";
@@ -14,7 +14,7 @@ it.each([
   ["UTF-8 with a mark", (text: string) => Buffer.from(`\ufeff${text}`)],
   ["UTF-16 with a mark", (text: string) => wide(`\ufeff${text}`)],
   ["the other UTF-16", (text: string) => wide(`\ufeff${text}`).swap16()],
-])("any text in %s is decoded, whole or in pieces", (_, encode) => {
+])("any text in %s is decoded, whole or in pieces", async (_, encode) => {
   const check = (text: string, step: number): void => {
     const bytes = encode(text);
     const decoder = new PieceDecoder();
@@ -24,9 +24,12 @@ it.each([
     }
     expect([joined + decoder.end(), decodeText(bytes)]).toEqual([text, { ok: true, value: text }]);
   };
-  fc.assert(fc.property(fc.string({ unit: "grapheme" }), fc.integer({ min: 1, max: 5 }), check), {
-    seed: 1,
-  });
+  await fc.assert(
+    fc.property(fc.string({ unit: "grapheme" }), fc.integer({ min: 1, max: 5 }), check),
+    {
+      seed: 1,
+    },
+  );
 });
 
 it.each([

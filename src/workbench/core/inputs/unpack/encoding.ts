@@ -40,8 +40,7 @@ export function decodeText(bytes: Uint8Array): Result<string, string> {
 
   // UTF-8 with a stray byte still has its other accents.
   if (/[^\0-\x7f\ufffd]/.test(text)) return ok(text);
-  // Without `stream`, Node 20 and 22 decode Latin-1 instead, which has no Š, œ or ’.
-  return ok(new TextDecoder("windows-1252").decode(bytes, { stream: true }));
+  return ok(new TextDecoder("windows-1252").decode(bytes));
 }
 
 /** Decodes a text that arrives in pieces. A stray byte becomes U+FFFD. */

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   WINDOW_MARGIN,
@@ -18,8 +18,8 @@ const bounds = fc
   .map(([from, length]) => ({ from, to: from + length }));
 
 describe("a time window", () => {
-  it("shows both ends when it shows all", () => {
-    fc.assert(
+  it("shows both ends when it shows all", async () => {
+    await fc.assert(
       fc.property(bounds, (all) => {
         expect(fullWindow(all).from).toBeLessThan(all.from);
         expect(fullWindow(all).to).toBeGreaterThan(all.to);
@@ -55,11 +55,11 @@ describe("a time window", () => {
     expect(keepInBounds(window(-900, -800), all, 0.9)).toEqual(window(-90, 10));
   });
 
-  it("never leaves the history, however it is zoomed and panned", () => {
+  it("never leaves the history, however it is zoomed and panned", async () => {
     const factor = fc.double({ min: 0.01, max: 100, noNaN: true });
     const overhang = fc.constantFrom(WINDOW_MARGIN, 0.9);
 
-    fc.assert(
+    await fc.assert(
       fc.property(bounds, factor, fc.integer(), overhang, (all, times, share, most) => {
         const moved = panWindow(zoomWindow(fullWindow(all), times, 1), share / 1_000);
         const { from, to } = keepInBounds(moved, all, most);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
 import { problem } from "../../../../../tests/support/core/problem-fixture.ts";
@@ -154,7 +154,7 @@ describe("a failing link", () => {
     expect(scene.failing?.tags[0]?.lines).toEqual(["certificate", "rejected"]);
   });
 
-  it("has a tag that covers no name, node, cross or other tag, on any screen", () => {
+  it("has a tag that covers no name, node, cross or other tag, on any screen", async () => {
     const member = fc.constantFrom(..."abcdefg".split(""));
     const link = fc.tuple(
       member,
@@ -190,7 +190,7 @@ describe("a failing link", () => {
       }
     });
 
-    fc.assert(property, { seed: 23, numRuns: 60 });
+    await fc.assert(property, { seed: 23, numRuns: 60 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant, randomFrom } from "../../../../viewer/core/base/index.ts";
 import { NO_EDGE, RECORD } from "../../../../viewer/core/event-log/index.ts";
@@ -142,7 +142,7 @@ describe("bundling", () => {
     expect(divisionMs(1)).toBe(divisionMs(1.5));
   });
 
-  it("loses no event and shows none twice, whatever comes", () => {
+  it("loses no event and shows none twice, whatever comes", async () => {
     const event = fc.record({
       wait: fc.double({ min: 0, max: 30, noNaN: true }),
       from: fc.constantFrom("a", "b", "c", "x", ""),
@@ -152,7 +152,7 @@ describe("bundling", () => {
       outcome: fc.constantFrom("delivered" as const, "dropped" as const, "refused" as const),
     });
 
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(event, { maxLength: 200 }),
         fc.integer({ min: 0, max: 900 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   arrowsOf,
@@ -44,8 +44,8 @@ describe("a search", () => {
     expect(gestures(text)).toEqual(expected);
   });
 
-  it("is understood or answered with a sentence, whatever is typed", () => {
-    fc.assert(
+  it("is understood or answered with a sentence, whatever is typed", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary", maxLength: 60 }), (text) => {
         const parsed = parseSearch(text);
         if (!parsed.ok) expect(parsed.error).toMatch(/\.$/);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createTimelineFixture } from "../../../../../tests/support/core/timeline-fixture.ts";
 import { STATUS_BY_PRIORITY } from "../../history/detect/tracks/index.ts";
@@ -22,7 +22,7 @@ function received(capacity?: number) {
 }
 
 describe("the term of a node", () => {
-  it("is the last one reported, at any instant, however it is read", () => {
+  it("is the last one reported, at any instant, however it is read", async () => {
     const step = fc.tuple(
       fc.integer({ min: 0, max: 9 }),
       fc.constantFrom("a", "b", "c"),
@@ -30,7 +30,7 @@ describe("the term of a node", () => {
       fc.boolean(),
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const all = received();
         const log: { at: number; uuid: string; term: number }[] = [];

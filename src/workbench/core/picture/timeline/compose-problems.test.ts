@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { composed, read } from "../../../../../tests/support/core/composed-fixture.ts";
 import { NOON, problem } from "../../../../../tests/support/core/problem-fixture.ts";
@@ -111,7 +111,7 @@ describe("a member's problem", () => {
     expect(startOf(400, ...flapping)).toBe(100);
   });
 
-  it("is the worst at every instant, however problems overlap", () => {
+  it("is the worst at every instant, however problems overlap", async () => {
     const kind = fc.constantFrom("crash", "slow-disk", "unreachable", "quota" as const);
     const one = fc.tuple(kind, fc.nat(30), fc.option(fc.integer({ min: 1, max: 30 })));
 
@@ -126,7 +126,7 @@ describe("a member's problem", () => {
       }
     });
 
-    fc.assert(property, { seed: 23, numRuns: 30 });
+    await fc.assert(property, { seed: 23, numRuns: 30 });
   });
 
   it("makes no more bands than fit, however many there are", () => {

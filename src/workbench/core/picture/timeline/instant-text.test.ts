@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { assess, isTakingPart } from "../../../../viewer/core/cluster/index.ts";
 import type { Message } from "../../../../viewer/core/protocol/index.ts";
@@ -92,7 +92,7 @@ describe("the line above the timeline", () => {
   it.each([
     ["after any messages", after],
     ["at the last instant of any recording", atEnd],
-  ])(`claims what the header claims, %s (seed ${SEED})`, { tags: "long" }, (_, lineOf) => {
+  ])(`claims what the header claims, %s (seed ${SEED})`, { tags: "long" }, async (_, lineOf) => {
     const property = fc.property(fc.array(message, { minLength: 1 }), (messages) => {
       const { line, cluster } = lineOf(messages);
       const { leadership, majority } = assess(cluster);
@@ -117,6 +117,6 @@ describe("the line above the timeline", () => {
       });
     });
 
-    fc.assert(property, { seed: SEED, numRuns: shortOrLong(300, 2_000) });
+    await fc.assert(property, { seed: SEED, numRuns: shortOrLong(300, 2_000) });
   });
 });

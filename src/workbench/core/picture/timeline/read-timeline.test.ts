@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { statusCodeOf } from "../../history/detect/tracks/node-tracks.ts";
 import { instant } from "../../../../viewer/core/base/index.ts";
@@ -124,8 +124,8 @@ describe("a lane at an instant is what a fresh fold of all messages up to it say
     check(CAPTURED);
   });
 
-  it("of any messages", () => {
-    fc.assert(fc.property(anyMessages, check), { numRuns: shortOrLong(100, 500) });
+  it("of any messages", async () => {
+    await fc.assert(fc.property(anyMessages, check), { numRuns: shortOrLong(100, 500) });
   });
 });
 
@@ -169,9 +169,9 @@ function play(fixture: TimelineFixture, steps: readonly Step[], compose: () => v
 }
 
 describe("reading on comes to what reading anew does", () => {
-  it("in any chunks, with cuts", () => {
+  it("in any chunks, with cuts", async () => {
     const steps = fc.array(anyStep, { maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (all) => {
         const fixture = createTimelineFixture();
         const timeline = new Timeline(new EventLogHistory(fixture.eventLog));
@@ -226,13 +226,13 @@ describe("reading on comes to what reading anew does", () => {
     expect([other.from, other.isForgotten]).toEqual([from, false]);
   });
 
-  it("while the timeline forgets", { tags: "long" }, () => {
+  it("while the timeline forgets", { tags: "long" }, async () => {
     // A role that is unknown since a connection is no record: once what was before is forgotten,
     // reading anew can't tell since when.
     const step = anyStep.filter((step) => step.type !== "happen" || "message" in step.happening);
     const steps = fc.array(step, { minLength: 20, maxLength: 60 });
 
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (all) => {
         const fixture = createTimelineFixture(1_024);
         const timeline = new Timeline(new EventLogHistory(fixture.eventLog));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRun } from "./timeline-columns.ts";
 import { topPriorityCode } from "./read-timeline.ts";
@@ -25,8 +25,8 @@ function tracked(all: readonly (readonly [number, number])[]): {
 }
 
 describe("a track", () => {
-  it("is at any instant what it last became", () => {
-    fc.assert(
+  it("is at any instant what it last became", async () => {
+    await fc.assert(
       fc.property(changes, (all) => {
         const { track, at } = tracked(all);
         for (const [instant, code] of at.entries()) {
@@ -36,8 +36,8 @@ describe("a track", () => {
     );
   });
 
-  it("finds the last segment before an instant from wherever it begins to look", () => {
-    fc.assert(
+  it("finds the last segment before an instant from wherever it begins to look", async () => {
+    await fc.assert(
       fc.property(changes, fc.nat(4_000), fc.nat(400), (all, at, hint) => {
         const { track } = tracked(all);
         const right = track.indexAt(at - 0.5);
@@ -47,8 +47,8 @@ describe("a track", () => {
     );
   });
 
-  it("forgets what ended, and keeps what lasts from then on", () => {
-    fc.assert(
+  it("forgets what ended, and keeps what lasts from then on", async () => {
+    await fc.assert(
       fc.property(changes, fc.nat(4_000), (all, before) => {
         const { track, at } = tracked(all);
         track.forgetBefore(before);
@@ -75,14 +75,14 @@ describe("a track", () => {
 });
 
 describe("its runs of columns", () => {
-  it("are what each column holds, by priority", () => {
+  it("are what each column holds, by priority", async () => {
     const view = fc.tuple(
       fc.nat(300),
       fc.constantFrom(0.5, 1, 3, 40),
       fc.integer({ min: 1, max: 60 }),
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(changes, view, (all, [begin, step, count]) => {
         const { track } = tracked(all);
         const columns = { begin, step, count, first: 0, last: count };

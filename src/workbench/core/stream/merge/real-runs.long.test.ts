@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type MergedRun, mergeRun, truthOf } from "../../../../../tests/support/pfsd-runs.ts";
 import { EMPTY_CLUSTER, isUnreachable, reduce } from "../../../../viewer/core/cluster/index.ts";
@@ -72,7 +72,7 @@ it("needs less than two streams' traffic for a partition", () => {
   expect(traffic(HOSTS) / traffic([1])).toBeLessThan(2);
 });
 
-it("shows each event that arrives once, despite delays, wrong clocks and dying streams", () => {
+it("shows each event that arrives once, despite delays, wrong clocks and dying streams", async () => {
   const fault = fc.record({
     delayMs: fc.nat(1_200),
     clockOffsetMs: fc.integer({ min: -3_600_000, max: 3_600_000 }),
@@ -110,5 +110,5 @@ it("shows each event that arrives once, despite delays, wrong clocks and dying s
     expect(goesBack).toBe(false);
   });
 
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { anyMessage } from "../../../../../tests/support/core/index.ts";
 import { START } from "../../../../viewer/core/base/index.ts";
@@ -23,12 +23,12 @@ function outcomesOf(wire: string): readonly string[] {
 }
 
 describe("several lines in a frame", () => {
-  it("are read like separate frames, indented or not", () => {
+  it("are read like separate frames, indented or not", async () => {
     const text = fc
       .tuple(anyMessage, fc.nat(2))
       .map(([message, indent]) => JSON.stringify(JSON.parse(encode(message)), null, indent));
 
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(text, { minLength: 1, maxLength: 4 }),
         fc.constantFrom("\n", "\r\n", "\n\n "),
@@ -47,9 +47,9 @@ describe("several lines in a frame", () => {
     }
   });
 
-  it("split into parts that add up to the frame", () => {
+  it("split into parts that add up to the frame", async () => {
     const unit = fc.constantFrom("{", "}", "[", "]", '"', "\\", "\n", " ", "x", EVENT);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit, maxLength: 30 }), (wire) => {
         expect(
           frameParts(wire)

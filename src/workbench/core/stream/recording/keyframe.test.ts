@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { START } from "../../../../viewer/core/base/index.ts";
 import { type ClusterNode, EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
@@ -31,8 +31,8 @@ function describedFields({
   };
 }
 
-it("a keyframe gives back the described nodes, whatever came before", () => {
-  fc.assert(
+it("a keyframe gives back the described nodes, whatever came before", async () => {
+  await fc.assert(
     fc.property(fc.array(anyMessage, { maxLength: 12 }), (messages) => {
       let cluster = EMPTY_CLUSTER;
       for (const message of messages) cluster = reduce(cluster, message, START);

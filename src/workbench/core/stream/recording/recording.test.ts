@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../../../viewer/core/base/index.ts";
 import { CAPTURE } from "../../../../../tests/support/core/index.ts";
@@ -33,8 +33,8 @@ function written(frames: readonly (readonly [number, string])[]): string {
 }
 
 describe("a recording that was written", () => {
-  it("is read, and written again, as it was", () => {
-    fc.assert(
+  it("is read, and written again, as it was", async () => {
+    await fc.assert(
       fc.property(FRAMES, (frames) => {
         const text = written(frames);
         const recording = read(text);
@@ -47,8 +47,8 @@ describe("a recording that was written", () => {
     );
   });
 
-  it("and cut off anywhere is read up to the cut", () => {
-    fc.assert(
+  it("and cut off anywhere is read up to the cut", async () => {
+    await fc.assert(
       fc.property(FRAMES, fc.nat(), (frames, place) => {
         const text = written(frames);
         const cut = text.slice(0, place % text.length);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { START } from "../../../../viewer/core/base/index.ts";
 import { createLineWriter, redactRecording } from "./index.ts";
@@ -158,9 +158,9 @@ it("masks a pair in quotes that were cut off within another secret", () => {
   expect(redactFrame(event(`${cut}\n${JSON.stringify([PAIR])}`))).not.toContain("MADEUP");
 });
 
-it("64-bit numbers in a text stay exact beside a secret", () => {
+it("64-bit numbers in a text stay exact beside a secret", async () => {
   const integer = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n });
-  fc.assert(
+  await fc.assert(
     fc.property(integer, (id) => {
       const ids = `"from":${id},"ids":[${id + 1n},1000000000000000],"note":"lease ${id}"`;
       const inner = (pair: string) => `{${ids},"put":${pair}}`;
@@ -242,7 +242,7 @@ it("a frame without a secret stays byte for byte", () => {
   expect(redactFrame(` ${wire}\n`)).toBe(` ${wire}\n`);
 });
 
-it("no secret is left, wherever it is nested, and masking again changes nothing", () => {
+it("no secret is left, wherever it is nested, and masking again changes nothing", async () => {
   const word = fc.stringMatching(/^MADEUP[a-z\d]{20}$/);
   const text = fc
     .tuple(fc.constantFrom("nats://user:#@host:4222", "hvs.#", "http://host/?token=#"), word)
@@ -264,7 +264,7 @@ it("no secret is left, wherever it is nested, and masking again changes nothing"
     (inner) => ({ [JSON.stringify(inner)]: true }),
   );
 
-  fc.assert(
+  await fc.assert(
     fc.property(secret, fc.array(wrapping, { maxLength: 4 }), (inner, wrappings) => {
       const wire = event(wrappings.reduce<unknown>((value, wrap) => wrap(value), inner));
       const masked = redactFrame(wire);

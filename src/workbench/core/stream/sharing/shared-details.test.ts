@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { requireValue } from "../../../../viewer/core/base/index.ts";
 import {
@@ -126,7 +126,7 @@ it("keeps details that were too long to prove anything from proving it", () => {
   expect(read(frame).details).toBe(`heartbeat${UNREAD}`);
 });
 
-it("proves what its source proved, and has no secret, whatever follows the name", () => {
+it("proves what its source proved, and has no secret, whatever follows the name", async () => {
   const name = oneOf(
     "heartbeat|AppendEntries|request-vote|pre-vote|vote-granted|vote-denied|request-vote-reply|" +
       "heartbeat-reply|tick|log append|copy-reply|op-7",
@@ -149,7 +149,7 @@ it("proves what its source proved, and has no secret, whatever follows the name"
     fc.tuple(name, fields).map(([type, rest]) => ({ type, ...rest })),
   );
 
-  fc.assert(
+  await fc.assert(
     fc.property(details, (sent) => {
       const [frame] = shared(sent);
       expect(frame).not.toContain("zQ");
@@ -159,8 +159,8 @@ it("proves what its source proved, and has no secret, whatever follows the name"
   );
 });
 
-it("gives an event for any JSON, which proves no more than its source", () => {
-  fc.assert(
+it("gives an event for any JSON, which proves no more than its source", async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.jsonValue(), fc.string({ unit: "binary" })), (sent) => {
       expect(proofOf(read(shared(sent)[0]))).toEqual(proofOf(read(frameOf(sent))));
     }),

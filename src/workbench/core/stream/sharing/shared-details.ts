@@ -81,8 +81,8 @@ const OF_IMAGES = new Placeholders();
 export function shareKind(kind: string): string {
   const name = withoutUnread(kind);
   const rest = kind.slice(name.length);
-  if (isPlainName(name)) return kind;
-  return new UnderstoodWords(name, () => false, OF_IMAGES).ofText(name) + rest;
+  const isPlain: boolean = isPlainName(name);
+  return isPlain ? kind : new UnderstoodWords(name, () => false, OF_IMAGES).ofText(name) + rest;
 }
 
 function raftKindOf(kind: string): string | undefined {

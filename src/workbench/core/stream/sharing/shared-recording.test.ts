@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ORIGIN_FRAME, RaftFields, decode } from "../../../../viewer/core/protocol/index.ts";
 import { readRecording } from "../recording/index.ts";
@@ -53,7 +53,7 @@ describe("a payload", () => {
     });
   });
 
-  it("has no text but under the names that are shown", () => {
+  it("has no text but under the names that are shown", async () => {
     const key = fc.constantFrom("term", "entries", "args", "id", "data", "command", "from", "zQ");
     const { json } = fc.letrec((tie) => ({
       json: fc.oneof(
@@ -64,7 +64,7 @@ describe("a payload", () => {
       ),
     }));
 
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(key, json), (payload) => {
         expect(JSON.stringify(sharedPayload(payload))).not.toContain("zQ");
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseNodeState } from "../../../../viewer/core/protocol/index.ts";
 import { CutNames } from "./cut-names.ts";
@@ -51,7 +51,7 @@ it("keeps a bridge's own remark, but not the server's words in it", () => {
   expect(shared(state, { madeBy: "bridge" })).toBe("unreachable|it returned HTTP status 500: …");
 });
 
-it("proves what its source proved, and has no unknown word", () => {
+it("proves what its source proved, and has no unknown word", async () => {
   const word = fc.constantFrom(
     ..."leader,inactive,current,unknown,learner,, ,zQ,zQ leader,/zQ,zQ=7,???,4711,zQ-reply".split(
       ",",
@@ -62,7 +62,7 @@ it("proves what its source proved, and has no unknown word", () => {
     return { ...read, otherWords: read.otherWords.length };
   };
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { maxLength: 5 }), (words) => {
       const state = shared(words.join("|"));
       expect(state).not.toMatch(/zQ|4711/);

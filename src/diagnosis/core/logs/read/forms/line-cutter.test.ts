@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LineCutter } from "./line-cutter.ts";
 
@@ -8,12 +8,12 @@ function cut(parts: readonly string[]): readonly string[] {
   return text.split("\n").slice(0, -1);
 }
 
-test("lines are the same however a file is read, and whatever ends them", () => {
+test("lines are the same however a file is read, and whatever ends them", async () => {
   const ends = fc.constantFrom("\n", "\r\n", "\r");
   const line = fc.constantFrom("a", "long line", "", '{"a":{}}');
   const lines = fc.array(fc.tuple(line, ends), { minLength: 1 });
 
-  fc.assert(
+  await fc.assert(
     fc.property(lines, fc.array(fc.nat(40)), (all, sizes) => {
       const text = `${all.flat().join("")}end`;
       const parts: string[] = [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { factRecord, plainFact } from "../records/fact-record.ts";
 import { LogReader } from "../log-reader.ts";
@@ -8,11 +8,11 @@ const encoded = (text: string) => new TextEncoder().encode(text);
 const textOf = (letters: string, maxLength: number) =>
   fc.string({ unit: fc.constantFrom(...letters.split("")), maxLength });
 
-it("marks the lines that a regular expression finds", { tags: "long" }, () => {
+it("marks the lines that a regular expression finds", { tags: "long" }, async () => {
   const word = textOf("ab#é", 4).map((rest) => `a${rest}`);
   const lines = fc.array(textOf("aab 7.é", 12), { maxLength: 8 });
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { maxLength: 5 }), lines, (words, texts) => {
       const search = new WordSearch(words.map((each, at) => [1 << at, [each]]));
       const bytes = encoded(texts.map((text) => `${text}\n`).join(""));
@@ -42,7 +42,7 @@ it("finds a word wherever it lies in a long line", () => {
   }
 });
 
-it("reads the same from bytes in any parts as from the whole text", { tags: "long" }, () => {
+it("reads the same from bytes in any parts as from the whole text", { tags: "long" }, async () => {
   const lines = [
     "2026-01-05 10:00:01.000000 I | raft: a1000000000000a1 became candidate at term 2\n",
     "2026-01-05 10:00:02.000000 W | wal: sync duration of 2.5s, expected less than 1s\r\n",
@@ -62,7 +62,7 @@ it("reads the same from bytes in any parts as from the whole text", { tags: "lon
   };
 
   const texts = fc.array(fc.constantFrom(...lines), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.integer({ min: 1, max: 400 }), (some, size) => {
       const bytes = encoded(some.join(""));
       const parts = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
 import { FileContext } from "../file-context.ts";
 import { AlikeMessages, digitsIn, firstMatch } from "../first-match.ts";
@@ -49,9 +49,9 @@ function read(text: string): unknown {
   };
 }
 
-it.each(LINES)("reads lines that differ in digits as it reads each by itself: %#", (line) => {
+it.each(LINES)("reads lines that differ in digits as it reads each by itself: %#", async (line) => {
   const find = vi.spyOn(AlikeLines.prototype, "find");
-  const digits = fc.infiniteStream(fc.constantFrom(..."11111111111111290:".split("")));
+  const digits = fc.iterator(fc.constantFrom(..."11111111111111290:".split("")));
   const times = fc.array(fc.constantFrom("10:00:01", "10:00:04", "12:59:59", "01:00:00"), {
     minLength: 40,
   });
@@ -73,7 +73,7 @@ it.each(LINES)("reads lines that differ in digits as it reads each by itself: %#
       expect(quickly).toEqual(read(lines.join("\n")));
     };
 
-    fc.assert(fc.property(fc.noShrink(digits), times, check), { numRuns: 2, seed: 1 });
+    await fc.assert(fc.property(fc.noShrink(digits), times, check), { numRuns: 2, seed: 1 });
   }
 
   expect(found).toBeGreaterThan(20);

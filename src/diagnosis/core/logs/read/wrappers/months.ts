@@ -25,8 +25,9 @@ export function monthOf(word: string): number | undefined {
   const english = ENGLISH.exec(name)?.slice(1).findIndex(Boolean);
   if (english !== undefined) return english;
   names ??= [...Object.entries(IRREGULAR), ...LANGUAGES.flatMap(namesIn)];
-  return (names.find(([each]) => each === name) ??
-    names.find(([each]) => each.startsWith(name)))?.[1];
+  return (
+    names.find(([each]) => each === name) ?? names.find(([each]) => each.startsWith(name))
+  )?.[1];
 }
 
 function namesIn(language: string): readonly (readonly [string, number])[] {

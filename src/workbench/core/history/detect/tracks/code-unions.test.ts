@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CodeUnions } from "./track.ts";
 
 describe("the sums of codes", () => {
-  it("say of any stretch what a look at each says, after any pushes and pops", () => {
+  it("say of any stretch what a look at each says, after any pushes and pops", async () => {
     const steps = fc.array(fc.oneof(fc.nat(6), fc.constant(-1)), { maxLength: 3_000, size: "max" });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.nat(3_000), fc.nat(3_000), (all, a, b) => {
         const sums = new CodeUnions();
         const codes: number[] = [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { duration, instant } from "../../../../../viewer/core/base/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
@@ -149,7 +149,7 @@ describe("alarms", () => {
     expect(tracker.ended).toHaveLength(ALARMS_LIMIT);
   });
 
-  it("are the same however often one looks", { tags: "long" }, () => {
+  it("are the same however often one looks", { tags: "long" }, async () => {
     const moves = fc.array(
       fc.record({
         wait: fc.integer({ min: 1, max: 9_000 }),
@@ -159,7 +159,7 @@ describe("alarms", () => {
       { maxLength: 40 },
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(moves, (steps) => {
         const seldom = createAlarmFixture();
         const often = createAlarmFixture();
@@ -185,9 +185,9 @@ describe("alarms", () => {
     );
   });
 
-  it("of no leader are those incidents that lasted, joined where the pause was short", () => {
+  it("of no leader are those incidents that lasted, joined where the pause was short", async () => {
     const moves = fc.array(fc.tuple(fc.integer({ min: 1, max: 9_000 }), fc.boolean()));
-    fc.assert(
+    await fc.assert(
       fc.property(moves, (steps) => {
         const fixture = createAlarmFixture();
         const { cluster, tracker } = fixture;

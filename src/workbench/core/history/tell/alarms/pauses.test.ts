@@ -1,5 +1,5 @@
 /** Alarms while a source says nothing, on a connection that stands. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   LEADERLESS_MS,
@@ -126,7 +126,7 @@ describe("alarms", () => {
     }
   });
 
-  it("are confirmed only while messages arrive in time", { tags: "long" }, () => {
+  it("are confirmed only while messages arrive in time", { tags: "long" }, async () => {
     const QUIET_MS = 2_500;
     const SILENT_MS = 15_000;
 
@@ -138,7 +138,7 @@ describe("alarms", () => {
       { maxLength: 30 },
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(moves, (steps) => {
         const fixture = createAlarmFixture();
         const { cluster, tracker, pass } = fixture;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
 import { ObserverJournal } from "../../../stream/journal/index.ts";
@@ -159,11 +159,11 @@ const RECORDED: fc.Arbitrary<Recorded> = fc
   });
 
 describe("the divergences of two recordings", () => {
-  it("equal those of a naive comparison of each instant", { tags: "long" }, () => {
+  it("equal those of a naive comparison of each instant", { tags: "long" }, async () => {
     const numRuns = shortOrLong(40, 400);
     let changes = 0;
 
-    fc.assert(
+    await fc.assert(
       fc.property(RECORDED, RECORDED, fc.integer({ min: -90, max: 90 }), (a, b, shift) => {
         const found = foundIn(a, b, shift);
         changes += found.length;
@@ -175,8 +175,8 @@ describe("the divergences of two recordings", () => {
     expect(changes).toBeGreaterThan(numRuns * 2.5);
   });
 
-  it("are the same however short the steps are in which they are found", () => {
-    fc.assert(
+  it("are the same however short the steps are in which they are found", async () => {
+    await fc.assert(
       fc.property(RECORDED, RECORDED, fc.integer({ min: 1, max: 9 }), (a, b, most) => {
         const whole = search(a, b, 0);
         whole.read(() => false);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { OTHER_KINDS, SPANS_LIMIT } from "../../detect/tracks/series.ts";
 import { duration, instant } from "../../../../../viewer/core/base/index.ts";
@@ -16,8 +16,8 @@ import {
 import { shortOrLong } from "../../../../../../tests/support/core/long.ts";
 
 describe("messages and active nodes over time", () => {
-  it("equals a plain count, for any event log, however it is cut and read", () => {
-    fc.assert(
+  it("equals a plain count, for any event log, however it is cut and read", async () => {
+    await fc.assert(
       fc.property(moves, (steps) => {
         const film = written();
         let at = 0;
@@ -82,8 +82,8 @@ describe("messages and active nodes over time", () => {
 });
 
 describe("tenures", () => {
-  it("are the time ranges in which a node claims to lead, for any event log", () => {
-    fc.assert(
+  it("are the time ranges in which a node claims to lead, for any event log", async () => {
+    await fc.assert(
       fc.property(moves, (steps) => {
         const film = written();
         let at = 0;
