@@ -4,6 +4,7 @@ import type { Replay, ReplayStep } from "../../core/history/tell/election-replay
 import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
 import type { Cluster } from "../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../viewer/core/event-log/index.ts";
+import { IN_FLIGHT_MS } from "../../../viewer/core/protocol/index.ts";
 import { splitAmong, splitDuring } from "../../core/stream/splits/index.ts";
 import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
 import { sessionProblems } from "./problems.ts";
@@ -26,10 +27,12 @@ export function toldSplitAt(session: Session, cluster: Cluster, at: Instant): Sp
   return splitAmong([...list, ...staged].filter(lastsAt(at)), cluster);
 }
 
-/** The split that the live graph drew at an instant. */
+/** The split that the live graph drew at an instant, unless reports that were on their way ended it. */
 function seenSplitAt({ findings }: Session, cluster: Cluster, at: Instant): Split | undefined {
-  const seen = findings?.detectors.splits.sightings.seenAt(at);
-  return seen && splitAmong([{ ...seen, confidence: "probable", beganUnseen: true }], cluster);
+  const sightings = findings?.detectors.splits.sightings;
+  const seen = sightings?.seenAt(at);
+  if (seen === undefined || seen !== sightings?.seenAt(at + IN_FLIGHT_MS)) return undefined;
+  return splitAmong([{ ...seen, confidence: "probable", beganUnseen: true }], cluster);
 }
 
 const splitInMessages = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
