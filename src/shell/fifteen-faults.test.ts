@@ -49,8 +49,12 @@ test(
       const deposer = election.lost?.deposedBy;
       if (deposer === undefined) return [];
       const replay = replayOf(live, election)!;
-      const { role, raft } = replay.folded[0]!.cluster.nodes.get(deposer.uuid)!;
-      const cuts = cutsInSlowMotion({ replay: { ...replay, steps: replay.folded }, step: 0 }, live);
+
+      // A campaign behind the cut, which led to that term, may come before.
+      const nodes = replay.folded.map(({ cluster }) => cluster.nodes.get(deposer.uuid)!);
+      const step = nodes.findIndex(({ raft }) => raft!.term! >= deposer.term);
+      const { role, raft } = nodes[step]!;
+      const cuts = cutsInSlowMotion({ replay: { ...replay, steps: replay.folded }, step }, live);
       return [[role, raft?.term, cuts?.split]];
     });
 
