@@ -47,6 +47,15 @@ test("in WebKit: a live cluster, the classroom file, and sharing slow motion", a
     await expect.poll(() => webkit.evaluate("notices")).toContain(shareText.link.copied);
     await webkit.activate(shareText.report.title);
     await expect.poll(() => webkit.evaluate("notices")).toContain(shareText.report.copied);
+
+    // Which formats WebKitGTK offers depends on its version.
+    if (!(await webkit.evaluate('window.MediaRecorder?.isTypeSupported("video/mp4")'))) {
+      expect(
+        await webkit.evaluate("document.querySelector('.share-file:disabled').innerText"),
+      ).toContain(shareText.video.unsupported);
+      return;
+    }
+
     await webkit.activate(shareText.video.title);
 
     // On a slow machine, the video may have ended by itself.
