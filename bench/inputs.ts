@@ -7,7 +7,7 @@ export interface Inputs {
   readonly showTab: (name: string) => Promise<void>;
 }
 
-const TABS = ["events", "nodes", "protocol", "inspector"];
+const TABS = ["events", "nodes", "protocol", "incidents"];
 const ARROWS = [
   { key: "ArrowRight", code: "ArrowRight", windowsVirtualKeyCode: 39 },
   { key: "ArrowDown", code: "ArrowDown", windowsVirtualKeyCode: 40 },
@@ -20,7 +20,8 @@ interface Spot {
 
 function middleOf(selector: string): Spot {
   const box = document.querySelector(selector)?.getBoundingClientRect();
-  return { x: (box?.x ?? 0) + (box?.width ?? 0) / 2, y: (box?.y ?? 0) + (box?.height ?? 0) / 2 };
+  if (box === undefined) throw new Error(`The page has no ${selector}.`);
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
 export async function inputs(page: BenchPage): Promise<Inputs> {
