@@ -14,10 +14,12 @@ import {
 } from "../../../viewer/core/picture/theme/index.ts";
 import { VoteMark } from "../../../workbench/app/ui/controls/index.ts";
 import { usePage, useAppStore } from "../../../workbench/app/ui/page/index.ts";
+import { inMilliseconds } from "../../core/simulation/index.ts";
 import { simulationOf, reaches } from "../simulation-view.ts";
 import { LostMessage, arrowBetween, arrowPath, wayToCrashed } from "./Lines.tsx";
 import type { RingProps } from "./RingDrawing.tsx";
 import { type Segment, pointBetween, em } from "./ring-layout.ts";
+import { drawnShareOf } from "./timer-share.ts";
 
 interface MovingPartsProps extends RingProps {
   /** Freezes the messages at this instant. If undefined, they follow the simulation's clock. */
@@ -109,6 +111,8 @@ export function MovingParts(props: MovingPartsProps & { hasTimers: boolean }) {
 /** Draws an arc around each server for the time that is left on its election timer. */
 function ElectionTimers({ state, layout }: RingProps) {
   const { width, height, servers, timerRadius } = layout;
+  const speed = useAppStore(({ simulation }) => (simulation?.playing ? simulation.speed : 0));
+  const heartbeatMs = inMilliseconds(state.setup.pace.heartbeat);
   const usual = { ...timerRing(layout.radius), radius: timerRadius };
 
   return (
@@ -118,11 +122,7 @@ function ElectionTimers({ state, layout }: RingProps) {
         if (timer === undefined || at === undefined) return null;
 
         const { radius: r, width: strokeWidth } = ballot ? voteRing(layout.radius).timer : usual;
-        const left = clamp(
-          (timer.expiresAt - state.at) / (timer.expiresAt - timer.startedAt),
-          0,
-          1,
-        );
+        const left = drawnShareOf(timer, state.at, heartbeatMs, speed);
 
         return (
           <g

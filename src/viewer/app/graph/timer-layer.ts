@@ -16,13 +16,31 @@ import type { ShownTimers } from "../../core/picture/overlays/index.ts";
 import type { StagedFrame } from "./staged-session.ts";
 
 /**
+ * The ticks at which a ring with a range first stands. In a sound cluster a heartbeat refills it
+ * before it gets further, and each step costs the browser a frame. From the last on, it takes all.
+ */
+const EARLY_TICKS = [0, 1, 5, 9];
+
+/**
  * The turning half is the top and right border of a circle, so at 45° it fills the right window.
  * In the left one it then waits, in case the frame that changes the windows is late.
  */
-const KEYFRAMES = {
-  left: [225, 45, 45].map((angle) => ({ transform: `rotate(${angle}deg)` })),
-  right: [225, -135].map((angle) => ({ transform: `rotate(${angle}deg)` })),
-};
+function keyframesOf(side: "left" | "right", isTicking: boolean): Keyframe[] {
+  const end = side === "left" ? TICKS / 2 : TICKS;
+  const stops = [...(isTicking ? EARLY_TICKS : [0]), end];
+
+  return stops
+    .map((tick, n): Keyframe => {
+      const steps = n === stops.length - 2 ? end - tick : 1;
+      const easing = isTicking ? `steps(${steps}, jump-start)` : "linear";
+      return {
+        offset: tick / TICKS,
+        transform: `rotate(${225 - (360 * tick) / TICKS}deg)`,
+        easing,
+      };
+    })
+    .concat({ offset: 1, transform: `rotate(${225 - (360 * end) / TICKS}deg)` });
+}
 
 /** How long the rings of a race in slow motion run. */
 const RACE_MS = 1_800;
@@ -151,9 +169,7 @@ class Ring {
       // Gaps above the turning half are a layer of their own, which costs time in every frame.
       this.#window.style.zIndex = side === "left" && doubt <= 0.5 ? "1" : "";
       this.#element.dataset["side"] = side;
-      this.#effect.setKeyframes(KEYFRAMES[side]);
-      const easing = bound === undefined ? "linear" : `steps(${TICKS}, jump-start)`;
-      this.#effect.updateTiming({ easing });
+      this.#effect.setKeyframes(keyframesOf(side, bound !== undefined));
       this.#last.look = look;
     }
 
