@@ -37,9 +37,8 @@ it("the image holds the build, runs without root, and exposes the documented por
       .map((line) => line.slice(instruction.length + 1));
 
   const { engines } = JSON.parse(textOf("package.json")) as { readonly engines: { node: string } };
-  // The oldest version that still gets security fixes for long; older ones go on working.
   for (const image of words("FROM")) expect(image).toMatch(/^node:26-slim/);
-  expect(engines.node).toMatch(/^\^20\./);
+  expect(engines.node).toBe(">=26");
   expect(words("EXPOSE")).toEqual([`${EXPORT_PORT} ${PAGE_PORT}`]);
   expect(words("USER")).toEqual(["node"]);
   expect(words("ENTRYPOINT")).toEqual(['["node", "/raftglass/dist/server/cli.js"]']);
