@@ -1,16 +1,17 @@
 /**
- * Installing as people do it, beyond the packed package: from a git address, on a Node that is too
- * old, in a checkout with Windows' settings, and globally from there. `npm run verify -- install`,
- * after the build; it needs the npm registry.
+ * Installing as people do it: the package and a git address, each watched in a browser; on a Node
+ * that is too old; in a checkout with Windows' settings, and globally from there.
+ * `npm run verify -- install`, after the build; it needs the npm registry.
  */
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { nodeOf } from "./fetch-node.mjs";
+import { watchInstalled } from "./watch-installed.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "raftglass-install-"));
@@ -18,14 +19,19 @@ process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
 const run = (program, args, cwd, env = process.env) =>
   execFileSync(program, args, { cwd, env, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
 
-function installsFromGit() {
-  const home = join(folder, "from-git");
+async function installsAndShows(name, address) {
+  const home = join(folder, name);
   mkdirSync(home);
   writeFileSync(join(home, "package.json"), "{}\n");
-  const address = `git+${pathToFileURL(ROOT).href.replace(/\/$/, "")}`;
   run("npm", ["install", "--no-audit", "--no-fund", "--allow-git=all", address], home);
   assert.match(run("npx", ["raftglass", "--version"], home), /^\d+\.\d+\.\d+\n$/);
-  assert.ok(existsSync(join(home, "node_modules/raftglass/dist/page/index.html")), "the page");
+  await watchInstalled(home);
+}
+
+function packedFile() {
+  const words = ["pack", "--ignore-scripts", "--json", "--pack-destination", folder];
+  const [{ filename }] = Object.values(JSON.parse(run("npm", words, ROOT)));
+  return join(folder, filename);
 }
 
 function refusesOldNode() {
@@ -84,7 +90,8 @@ function installsGlobally(checkout) {
   assert.match(run(join(prefix, "bin/raftglass"), ["--version"], folder), /^\d+\.\d+\.\d+\n$/);
 }
 
-installsFromGit();
+await installsAndShows("packed", packedFile());
+await installsAndShows("from-git", `git+${pathToFileURL(ROOT).href.replace(/\/$/, "")}`);
 refusesOldNode();
 const windowsCheckout = join(folder, "windows");
 const seconds = await windowsCheckoutRuns(windowsCheckout);
