@@ -13,8 +13,8 @@ const LOG_IN_BRACKETS =
 const ARROW = /^([^\t|;,":]*?[\p{L}\d)]) *(?:-+>|=>|[→⇒]|=|[–—](?=\d)|(?<! )-(?= ))/u;
 /** A name, a space, and terms with one kind of separator, as in "a 1, 1, 2 (crashed)". */
 const SPACED_LIST = /^([^\t|;,":]*[^\s|;,":]) +(\d+ *([\t|;,])(?: *\d+ *\3)* *\d+)[,;]?( *\(.*)?$/;
-/** A row of cells: "a,1,1", or one with an empty cell. */
-const CELLS = /^[^\t|;,:]*(?<! \d+)[\t|;,] *(?:\d+ *(?:[\t|;,]|$)|$)|[\t|;,]{2}/;
+/** A row of cells: "a,1,1", or one with an empty cell. In "a 1 | 1", the first term has no cell. */
+const CELLS = /^[^\t|;,:]*(?<! \d+ *)[\t|;,] *(?:\d+ *(?:[\t|;,]|$)|$)|[\t|;,]{2}/;
 
 export function plainLines(lines: readonly string[]): readonly string[] {
   const plain = withoutChains(lines.map(withoutMarkup).map(withPlainRemarks)).map(withPlainSigns);
