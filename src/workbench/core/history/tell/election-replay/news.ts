@@ -4,6 +4,7 @@
  */
 import { duration, formatWholeSeconds } from "../../../../../viewer/core/base/index.ts";
 import { isTakingPart, isUnreachable } from "../../../../../viewer/core/cluster/index.ts";
+import { followsLeader } from "../../../../../viewer/core/protocol/index.ts";
 import { type Beat, type Single, beatOf } from "./beats.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { isReturn } from "./phases.ts";
@@ -22,6 +23,7 @@ export function tellNews(singles: readonly Single[], context: WordingContext): r
   let open: Single[] | undefined;
   for (const single of singles) {
     const verb = verbOf(single, context);
+    if (single !== main && isToldLoss(single, singles, context)) continue;
     if (verb !== undefined && open?.[0] && verb === verbOf(open[0], context)) {
       open.push(single);
     } else if (single === main || isNews(single.draft, context)) {
@@ -43,6 +45,27 @@ function isDeposal(draft: StepDraft): boolean {
   return (
     draft.kind === "role" && isOfLeader(draft) && draft.changes[0]?.after?.deposedBy !== undefined
   );
+}
+
+/**
+ * Whether a list only catches up with a loss that the replay has shown: the leader fell silent
+ * before the first step, or it has voted for a candidate.
+ */
+function isToldLoss(
+  { draft, index }: Single,
+  singles: readonly Single[],
+  { span: { lost, from } }: WordingContext,
+): boolean {
+  const { node, after } = draft.changes[0] ?? {};
+  if (draft.kind !== "role" || !isOfLeader(draft) || isDeposal(draft)) return false;
+  if (!followsLeader(after?.role) || after.isInactive) return false;
+
+  const earlier = singles.filter((each) => each.index < index);
+  const isSilent = after.isUnheard && lost?.uuid === node && lost?.how === "fell silent";
+  if (isSilent) return (lost.at ?? from) <= (earlier[0]?.step.at ?? -Infinity);
+  return earlier
+    .flatMap(({ draft: { campaign, messages } }) => (campaign?.isPreVote ? [] : messages))
+    .some(({ source, vote }) => source === node && vote === "granted");
 }
 
 function isNews(draft: StepDraft, context: WordingContext): boolean {
