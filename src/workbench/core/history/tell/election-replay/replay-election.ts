@@ -270,7 +270,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
       .filter(
         ({ before, after }, n) => (n === 0 && kind !== "answer") || before?.role !== after?.role,
       )
-      .map((change) => describeChange(change, kind)),
+      .map((change) => describeChange(change, kind, context.span)),
     messages,
     requests: answers.flatMap(({ request }) => request ?? []),
     ...(refusals.length > 0 && { refusals }),

@@ -102,7 +102,7 @@ function describeGap({ changes }: StepDraft, { state, nameOf }: WordingContext):
 }
 
 function describeRole(change: ChangeRecord, context: WordingContext): StepWording {
-  const label = `${context.nameOf(change.node)} ${describeChange(change).text}`;
+  const label = `${context.nameOf(change.node)} ${describeChange(change, "role", context.span).text}`;
   const { before, after } = change;
   if (after?.deposedBy && before?.role === "leader") {
     return {
@@ -121,17 +121,21 @@ function describeRole(change: ChangeRecord, context: WordingContext): StepWordin
   return { label, headline: `${label}.`, explanation: isLoss ? `${led}${late}` : "" };
 }
 
-export function describeChange(change: ChangeRecord, kind?: StepDraft["kind"]): RoleChange {
+export function describeChange(
+  change: ChangeRecord,
+  kind?: StepDraft["kind"],
+  span?: Election,
+): RoleChange {
   const { node, after } = change;
   const status = after === undefined ? "unknown" : statusOf(after);
   const term = after?.raft?.term;
   if (kind === "gap") return { node, status, text: status };
   if (kind === "candidacy") return { node, status, text: `${status}${termText(",", term)}` };
   const isWin = kind === "win" && status === "leader";
-  return { node, status, text: isWin ? `leads${termText("", term)}` : verbOf(change) };
+  return { node, status, text: isWin ? `leads${termText("", term)}` : verbOf(change, span?.lost) };
 }
 
-function verbOf({ before, after }: ChangeRecord): string {
+function verbOf({ node, before, after }: ChangeRecord, lost: Election["lost"]): string {
   if (after === undefined) return "leaves the cluster";
   if (after.hearsay) return after.isInactive ? "does not answer" : "is no longer followed";
   if (after.isInactive) return isFrozen(after) ? "is frozen" : "goes down";
@@ -153,7 +157,9 @@ function verbOf({ before, after }: ChangeRecord): string {
   if (after.role === "leader") return "claims to lead";
   if (isCandidate(after)) return `is a ${after.role}`;
 
-  if (after.isUnheard) return "no longer leads";
+  // A later sign of life proves a step-down, and the history has weighed that.
+  const hasSteppedDown = lost?.uuid === node && lost.how === "stepped down";
+  if (after.isUnheard && !hasSteppedDown) return "no longer leads";
   return was.role === "leader" ? "steps down" : "follows";
 }
 
