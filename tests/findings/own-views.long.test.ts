@@ -35,6 +35,12 @@ describe("real libraries", () => {
       expect.stringContaining("life-4, the leader, fell silent"),
     ]);
   });
+
+  it("a killed leader is unreachable from its last message on", () => {
+    const { answer, report } = verdictOn("dead-leader-stepped-down");
+    expect(answer.problems[0]).toMatchObject({ from: report.leaders[0]!.until });
+    expect(answer.problems[0]!.sentence).not.toContain("or earlier");
+  });
 });
 
 it.each([

@@ -15,6 +15,7 @@ import {
   silentSince,
 } from "../../../../viewer/core/cluster/index.ts";
 import { LATE_REPORT_MS, followsLeader } from "../../../../viewer/core/protocol/index.ts";
+import { EVIDENCE_MS } from "./interval-estimator.ts";
 import {
   type Evidence,
   findLastCall,
@@ -102,7 +103,9 @@ export function continueSilence(
     return isUnheard && showsReplies(evidence) ? { ...change, isLate: true } : change;
   }
 
-  const isMissed = isSilentLeader(node) || showsReplies(evidence);
+  // It takes a timeout to find a member down, so a prompt report leaves no time for a return.
+  const isPrompt = evidence.at - (node.changedAt ?? -Infinity) < EVIDENCE_MS;
+  const isMissed = isSilentLeader(node) || isPrompt || showsReplies(evidence);
   return isMissed ? { ...change, lastCallAt } : { ...change, isLate: true };
 }
 
