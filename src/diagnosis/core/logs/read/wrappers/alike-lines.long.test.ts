@@ -51,7 +51,9 @@ function read(text: string): unknown {
 
 it.each(LINES)("reads lines that differ in digits as it reads each by itself: %#", async (line) => {
   const find = vi.spyOn(AlikeLines.prototype, "find");
-  const digits = fc.iterator(fc.constantFrom(..."11111111111111290:".split("")));
+  const digits = fc.iterator(fc.constantFrom(..."11111111111111290:".split("")), {
+    minLength: Infinity,
+  });
   const times = fc.array(fc.constantFrom("10:00:01", "10:00:04", "12:59:59", "01:00:00"), {
     minLength: 40,
   });
