@@ -142,13 +142,13 @@ describe("connections that say nothing", () => {
 });
 
 describe("a handshake with the page", () => {
-  it("is answered like any request, and holds nothing open", async () => {
+  it("is refused, and holds nothing open", async () => {
     const port = await page({ connections: 1, ...QUICK });
     for (let index = 0; index < 2; index += 1) {
       const { socket, gone } = open(port);
       socket.write(handshake({ host: "localhost" }));
       const first = await new Promise<Buffer>((resolve) => socket.once("data", resolve));
-      expect(statusIn(first.toString("latin1"))).toBe(200);
+      expect(statusIn(first.toString("latin1"))).toBe(404);
       await gone;
     }
   });
