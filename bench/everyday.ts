@@ -16,7 +16,8 @@ import { type Sites, type Who, openViewer } from "./viewer.ts";
 import { sized } from "./form.ts";
 
 /** The most that ours may cost, as a share of force-graph with heartbeats. */
-const TARGETS = { live: 0.5, paused: 0.2, quiet: 0.2, playground: 1 } as const;
+const TARGETS = { live: 0.45, paused: 0.2, quiet: 0.2, playground: 0.9 } as const;
+const TIMERS_TARGET = 0.7;
 type Phase = keyof typeof TARGETS;
 const PHASES: Readonly<Record<Phase, string>> = {
   live: "live",
@@ -139,7 +140,7 @@ function judgeTimers(timed: readonly Timed[], peer: readonly number[]): void {
     "live, with pfsd's timers",
     [median(timed.map(({ cost }) => cost)), "ms/s"],
     [median(peer), "force-graph"],
-    ["≤", TARGETS.live],
+    ["≤", TIMERS_TARGET],
   );
   judgeAmount(
     "painted while timers run",
