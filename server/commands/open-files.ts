@@ -34,7 +34,7 @@ export async function openFiles(
   paths: readonly string[],
   options: FileOptions,
 ): Promise<Result<OpenedFiles, FilesFailure>> {
-  const { input, stop = new AbortController().signal, nameOf = (path) => path } = options;
+  const { input, stop = new AbortController().signal, nameOf = (path: string) => path } = options;
   const files = await findLogFiles(paths);
   if (!files.ok) return fail({ sentence: files.error });
 

@@ -9,7 +9,7 @@ export function StepDots(props: {
   current?: number;
   isDone?: (step: number) => boolean;
 }) {
-  const { count, current = -1, isDone = (step) => step < current } = props;
+  const { count, current = -1, isDone = (step: number) => step < current } = props;
   const perDot = Math.ceil(count / DOTS_LIMIT);
   const firsts = Array.from({ length: Math.ceil(count / perDot) }, (_, dot) => dot * perDot);
   const isNow = (first: number): boolean => first <= current && current < first + perDot;
