@@ -20,3 +20,7 @@ it("is exact once a heartbeat is overdue, and while the simulation stands", () =
 it("is exact shortly before it runs out, however slow the heartbeats are", () => {
   expect(sharesBetween(4_800, 5_100, 6_000)).toEqual([0.05, 0.025, 0]);
 });
+
+it("keeps moving in a slow simulation, where a heartbeat takes many seconds", () => {
+  expect(sharesBetween(1_000, 1_900, 900, 0.1)).toHaveLength(9);
+});
