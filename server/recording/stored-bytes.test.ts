@@ -18,6 +18,6 @@ it("reads ahead into memory that was given back, never into a block that is in u
   stored.close();
   expect(Buffer.concat(copies).equals(bytes)).toBe(true);
 
-  // Two small blocks take turns, and then two large ones.
-  expect([used.length, new Set(used).size]).toEqual([8, 4]);
+  // Two blocks take turns.
+  expect([used.length, new Set(used).size]).toEqual([17, 2]);
 });

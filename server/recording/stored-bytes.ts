@@ -15,10 +15,6 @@ import { setImmediate } from "node:timers/promises";
 import { promisify } from "node:util";
 
 const BLOCK_BYTES = 1_048_576;
-/**
- * After this many bytes, `blocksAhead` reads blocks of this size, to lower the overhead per block.
- */
-const LARGE_BYTES = 4 * BLOCK_BYTES;
 /** Files below this size are read synchronously, which is faster than using the thread pool. */
 const SMALL_BYTES = BLOCK_BYTES / 4;
 const readLater = promisify(read);
@@ -74,9 +70,9 @@ export class StoredBytes {
 
   async #blockAt(at: number, used: ArrayBufferLike | undefined): Promise<Buffer> {
     if (this.#file === undefined) return Buffer.alloc(0);
-    const length = at < LARGE_BYTES ? BLOCK_BYTES : LARGE_BYTES;
-    const block = used?.byteLength === length ? Buffer.from(used) : Buffer.allocUnsafe(length);
-    const { bytesRead } = await readLater(this.#file, block, 0, length, at);
+    const isUsable = used?.byteLength === BLOCK_BYTES;
+    const block = isUsable ? Buffer.from(used) : Buffer.allocUnsafe(BLOCK_BYTES);
+    const { bytesRead } = await readLater(this.#file, block, 0, BLOCK_BYTES, at);
     return block.subarray(0, bytesRead);
   }
 

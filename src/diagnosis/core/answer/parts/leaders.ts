@@ -8,11 +8,11 @@ import type { Report } from "../report.ts";
 
 /** The lines are made lazily, because there may be very many leaders. */
 export function leaderLines(report: Report, { state, since }: Omit<ReportedHealth, "lastSigns">) {
-  const { leaders, clock, isOfLogs } = report;
+  const { leaders, spanAt, clock, isOfLogs } = report;
   return {
     *[Symbol.iterator]() {
-      for (const { name, term, remark = "", span } of leaders) {
-        yield `${name}${term === undefined ? "" : `, term ${term}`}${remark}: ${span()}`;
+      for (const [place, { name, term, remark = "" }] of leaders.entries()) {
+        yield `${name}${term === undefined ? "" : `, term ${term}`}${remark}: ${spanAt(place)}`;
       }
       if (state !== "no-leader" || since === undefined || leaders.length === 0) return;
       const end = isOfLogs ? "the end of the logs" : "the last message";

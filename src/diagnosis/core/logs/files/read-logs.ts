@@ -12,6 +12,7 @@ import { rotationsOf } from "../read/later-files.ts";
 import { LogReader, type ReadLogs } from "../read/log-reader.ts";
 import { looksLikeLog } from "../read/looks-like-log.ts";
 import { logProbe } from "../read/members-logs.ts";
+import { releaseWordSearch } from "../read/search/line-block.ts";
 import { unreadSentence } from "../read/unread-lines.ts";
 import type { ReadAhead, SizedFile, ThreadEvent } from "./read-ahead.ts";
 
@@ -77,6 +78,10 @@ export async function readLogs(
   const withFacts = new Set<string>();
   const skippedEnds = new Map<string, Uint8Array>();
   let others = 0;
+
+  // From here on the probe holds the search, so it ends with the reading.
+  releaseWordSearch();
+
   for await (const text of opened.texts) {
     const { name, file = name } = text;
     const before = reader.factsFound;

@@ -1,9 +1,9 @@
 /** Keeps one copy of each fact that recurs, without its term. */
 import type { KeptFact, LogFact } from "../log-fact.ts";
 
-/** A fact as it was parsed (`told`), and its shared copy without the term (`kept`). */
+/** A fact's fields in the order in which they were parsed, and its shared copy. Both lack the term. */
 export interface KnownFact {
-  readonly told: KeptFact;
+  readonly fields: readonly (readonly [key: string, value: unknown])[];
   readonly kept: KeptFact;
 }
 
@@ -19,7 +19,7 @@ let added = 0;
 export function keptOf(fact: LogFact | KeptFact, likely?: KnownFact[], place = 0): KeptFact {
   if (likely === undefined) return knownOf(fact).kept;
   const last = likely[place];
-  if (last !== undefined && isSameFact(last.told, fact)) return last.kept;
+  if (last !== undefined && isSameFact(last, fact)) return last.kept;
   const known = knownOf(fact);
   likely[place] = known;
   return known.kept;
@@ -28,23 +28,30 @@ export function keptOf(fact: LogFact | KeptFact, likely?: KnownFact[], place = 0
 function knownOf(told: KeptFact): KnownFact {
   const key = told.name ?? told.other ?? told.leader ?? told.type;
   const all = recent.get(key) ?? [];
-  for (const known of all) if (isSameFact(known.told, told)) return known;
-  const { term: _, ...fields } = told as KeptFact & { readonly term?: number };
-  const known = { told, kept: Object.assign(blankOf(told.type), fields) };
+  for (const known of all) if (isSameFact(known, told)) return known;
+
+  const { term: _, ...rest } = told as KeptFact & { readonly term?: number };
+  const fields = Object.entries(rest).filter(([, value]) => value !== undefined);
+  const known = { fields, kept: Object.assign(blankOf(told.type), rest) };
   added += 1;
   if (added % RECENT.inAll === 0) recent.clear();
   recent.set(key, [known].concat(all.slice(0, RECENT.perKey - 1)));
   return known;
 }
 
-function isSameFact(one: KeptFact, other: KeptFact): boolean {
-  let more = 0;
-  for (const key in one) {
-    if (key !== "term" && !isSame(one[key as "type"], other[key as "type"])) return false;
-    if (key !== "term" && one[key as "type"] !== undefined) more += 1;
+/** Goes through the fields in order, since facts have too many shapes for a quick lookup by key. */
+function isSameFact({ fields }: KnownFact, fact: KeptFact): boolean {
+  let count = 0;
+  for (const key in fact) {
+    const value: unknown = fact[key as keyof KeptFact];
+    if (key === "term" || value === undefined) continue;
+
+    const field = fields[count];
+    if (field?.[0] !== key || !isSame(field[1], value)) return false;
+    count += 1;
   }
-  for (const key in other) if (key !== "term" && other[key as "type"] !== undefined) more -= 1;
-  return more === 0;
+
+  return count === fields.length;
 }
 
 function isSame(one: unknown, other: unknown): boolean {

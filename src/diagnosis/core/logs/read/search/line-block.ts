@@ -82,16 +82,20 @@ function allWords(): readonly MarkedWords[] {
   ];
 }
 
-let shared: WeakRef<WordSearch> | undefined;
+let shared: WordSearch | WeakRef<WordSearch> | undefined;
 
-/** Returns the shared word search. It takes 8 MB, so it may be freed when no open file uses it. */
+/** Returns the shared word search. It takes 10 MB, and as long to build as 10,000 lines to read. */
 export function wordSearch(): WordSearch {
-  let search = shared?.deref();
-  if (search === undefined) {
-    search = new WordSearch(allWords());
-    shared = new WeakRef(search);
-  }
-  return search;
+  const search = shared instanceof WeakRef ? shared.deref() : shared;
+  if (search !== undefined) return search;
+
+  shared = new WordSearch(allWords());
+  return shared;
+}
+
+/** Lets the word search be freed once no open file has it. */
+export function releaseWordSearch(): void {
+  if (shared instanceof WordSearch) shared = new WeakRef(shared);
 }
 
 export const DECODER = new TextDecoder();
