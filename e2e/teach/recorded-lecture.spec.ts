@@ -11,7 +11,7 @@ test.use({ viewport: { width: 1_280, height: 720 } });
 
 const CLASSROOM = pathToFileURL("dist/raftglass-classroom.html").href;
 const FIRST = "This is a recording of five real pfsd daemons.";
-/** The whole recording is read before the first slide. */
+/** A link to a chapter waits until the whole recording has been read. */
 const READING = { timeout: 120_000 };
 
 const sentence = (page: Page) => page.locator(".step-sentence");

@@ -26,6 +26,11 @@ export function findReplay(session: Session, { time, replay }: Chapter): Replay 
   return found && { ...found, steps: found.folded };
 }
 
+/** Whether the recording has been read up to the second chapter, so that the first one is whole. */
+export function hasFirstChapter(session: Session): boolean {
+  return session.liveTime() >= instantOf(session, CHAPTERS[1]?.time ?? "");
+}
+
 export function withSlides(session: Session, chapter: Chapter, replay: Replay): Replay {
   const number = CHAPTERS.indexOf(chapter) + 1;
   const at = instantOf(session, chapter.time);

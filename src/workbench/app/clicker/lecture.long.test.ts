@@ -1,7 +1,7 @@
 /** Gives the recorded lecture click by click, and holds it against the daemons' own state. */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { readRun } from "../../../../tests/support/server/exporter-runs.ts";
 import { instant } from "../../../viewer/core/base/index.ts";
@@ -18,12 +18,16 @@ const truth = gunzipSync(readFileSync(TRUTH)).toString().split("\n");
 const timeOf = (words: RegExp, since = "18:07") =>
   truth.find((line) => line > since && words.test(line))?.slice(0, 12) ?? "never";
 
-const { store, live, inbox, advance } = fakePage({ type: "recording", title: "A lecture" }, 65_536);
-const clicker = new LectureClicker(store);
+const newPage = () => fakePage({ type: "recording", title: "A lecture" }, 65_536);
+const whole = newPage();
+const clicker = new LectureClicker(whole.store);
 const screens: ReturnType<typeof look>[] = [];
+const { entries, start, end } = readRun(
+  new URL("../slow-motion/pfsd-lecture.ndjson.gz", import.meta.url),
+);
 let stop: () => void;
 
-function look() {
+function look({ store } = whole) {
   const slowMotion = store.getState().slowMotion!;
   const worded = wordedReplay(slowMotion);
   const { headline, explanation } = worded.steps[slowMotion.step]!;
@@ -31,23 +35,28 @@ function look() {
   return { ...slowMotion, worded, said, isQuestion: isAsking(store.getState()) };
 }
 
-beforeAll(async () => {
-  vi.stubGlobal("window", globalThis);
-  const { entries, start, end } = readRun(
-    new URL("../slow-motion/pfsd-lecture.ndjson.gz", import.meta.url),
-  );
+/** Reads the recording on, up to `until` ms. */
+function read({ store, live, inbox, advance }: ReturnType<typeof fakePage>, until = Infinity) {
+  const from = live.journal.observer.cluster.isDescribed ? live.liveTime() : -Infinity;
   Object.assign(live, { unixTimeAt: (at: number) => start + at });
-  for (const { at, text } of entries) {
+  for (const { at, text } of entries.filter((each) => each.at > from && each.at <= until)) {
     if (at - live.liveTime() < 1_000) inbox.onFrame({ at: instant(at), wire: text });
     if (at - live.liveTime() >= 1_000) advance(at, text);
   }
-  inbox.onStatus({ type: "ended", at: instant(end) });
-  advance(end);
+
+  if (until >= end) inbox.onStatus({ type: "ended", at: instant(end) });
+  advance(Math.min(until, end));
   store.getState().showSession(live);
+}
+
+beforeAll(async () => {
+  vi.stubGlobal("window", globalThis);
+  vi.stubGlobal("location", { href: "http://localhost/?sample=lecture" });
+  read(whole);
 
   stop = clicker.start();
   await vi.dynamicImportSettled();
-  while (store.getState().notice === undefined) {
+  while (whole.store.getState().notice === undefined) {
     screens.push(look());
     clicker.goOn();
   }
@@ -132,4 +141,39 @@ test("going back leads to the first slide, and answered questions don't come aga
     expect(look().isQuestion).toBe(false);
   }
   expect(look().said).toBe(screens.at(-1)?.said);
+});
+
+function drawn({ worded, step }: ReturnType<typeof look>) {
+  const { cluster, ...rest } = worded.steps[step]!;
+  const nodes = [...cluster.nodes.values()].map(({ uuid, role, raft }) => ({ uuid, role, raft }));
+  return { ...rest, nodes, title: worded.title, steps: worded.steps.length };
+}
+
+/** A lecture whose recording has been read just beyond the beginning of the second chapter. */
+async function startEarly() {
+  const page = newPage();
+  const early = new LectureClicker(page.store);
+  read(page, Date.parse(`${new Date(start).toISOString().slice(0, 11)}18:07:38Z`) - start);
+  onTestFinished(early.start());
+  await vi.dynamicImportSettled();
+  return { page, early };
+}
+
+test("the first chapter is given while the rest is read, and a click beyond it is kept", async () => {
+  const { page, early } = await startEarly();
+  const second = screens.findIndex(({ replay }) => replay.title.includes("2 of 7"));
+  for (const screen of screens.slice(0, second)) {
+    expect(drawn(look(page))).toEqual(drawn(screen));
+    early.goOn();
+  }
+  expect(look(page).said).toBe(screens[second - 1]?.said);
+
+  read(page);
+  await expect.poll(() => look(page).said, { timeout: 30_000 }).toBe("We kill the leader.");
+}, 120_000);
+
+test("a link to a later chapter doesn't show the first one meanwhile", async () => {
+  vi.stubGlobal("location", { href: "http://localhost/?sample=lecture&write=11-3" });
+  const { page } = await startEarly();
+  expect(page.store.getState().slowMotion).toBeUndefined();
 });

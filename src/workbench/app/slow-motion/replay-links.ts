@@ -262,8 +262,15 @@ function toleranceOf({ exporters }: Session): number {
   return exporters ? LIVE_TOLERANCE_MS : TOLERANCE_MS;
 }
 
-/** Once the source has been read, calls `open` until it returns true. Returns a way to stop. */
-export function whenRead(store: AppStore, open: (session: Session) => boolean): () => void {
+/**
+ * Once the source has been read, or a recording `isFarEnough`, calls `open` until it returns true.
+ * Returns a way to stop.
+ */
+export function whenRead(
+  store: AppStore,
+  open: (session: Session) => boolean,
+  isFarEnough?: (session: Session) => boolean,
+): () => void {
   let name = store.getState().session?.name;
   const look = (): void => {
     const { session } = store.getState();
@@ -271,9 +278,9 @@ export function whenRead(store: AppStore, open: (session: Session) => boolean): 
     if (session?.name !== name) return stop();
     if (session === undefined || session.isReplaying?.()) return;
     const { status, cluster } = session.journal.observer;
-    const { type } = session.name;
-    if (type === "recording" ? status?.type !== "ended" : !cluster.isDescribed) return;
-    if (open(session)) stop();
+    const isRead =
+      session.name.type === "recording" ? status?.type === "ended" : cluster.isDescribed;
+    if ((isRead || isFarEnough?.(session)) && open(session)) stop();
   };
 
   // Poll, because the store doesn't change while a recording is read ahead of its playhead.
