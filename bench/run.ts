@@ -19,6 +19,7 @@ import { benchLargeFrames } from "./large-frames.ts";
 import { benchLecture } from "./lecture.ts";
 import { benchReload } from "./reload.ts";
 import { benchLogs } from "./logs.ts";
+import { benchShippedLecture } from "./shipped-lecture.ts";
 import { benchSimulation } from "./simulation.ts";
 import { benchSimulatedPicture } from "./simulated-picture.ts";
 import { benchStatus } from "./status.ts";
@@ -45,6 +46,7 @@ const BENCHES: Readonly<Record<string, () => Promise<void> | void>> = {
   drag: () => startPages().then(benchDrag),
   reload: () => startSites().then(benchReload),
   lecture: benchLecture,
+  "shipped-lecture": benchShippedLecture,
   weight: () => startSites().then(benchWeight),
   "to-picture": () => startSites().then(benchToPicture),
   "taking-in": () => startSites().then(benchTakingIn),

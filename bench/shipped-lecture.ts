@@ -1,0 +1,53 @@
+/** Measures the wait for the recorded lecture that comes with the page, beside its start page. */
+import { fileURLToPath } from "node:url";
+import { openChromium } from "./chromium.ts";
+import { sized } from "./form.ts";
+import { servePages } from "./pages-server.ts";
+import { median } from "./table.ts";
+import { judgeRatio } from "./targets.ts";
+
+const RUNS = sized({ tiny: 1, short: 3, full: 7 });
+const PAGE = fileURLToPath(new URL("../../page/", import.meta.url));
+const STEP = ".step-sentence";
+
+/** Runs in the page. Notes the time of the first frame that has such an element. */
+function meterFirstFrame(selector: string): void {
+  window.delays = [];
+  const look = (): void => {
+    if (document.querySelector(selector) === null) {
+      requestAnimationFrame(look);
+    } else {
+      window.delays.push(performance.now());
+    }
+  };
+  requestAnimationFrame(look);
+}
+
+/** From navigation, in a browser that has nothing cached. */
+async function waitMs(address: string, selector: string): Promise<number> {
+  const chromium = await openChromium({ uncapped: false });
+  const page = await chromium.newPage();
+  await page.prepare(meterFirstFrame, selector);
+  await page.goto(address);
+  await page.until(() => window.delays.length > 0);
+  const [time = NaN] = await page.evaluate(() => window.delays);
+  await page.close();
+  await chromium.close();
+  return time;
+}
+
+export async function benchShippedLecture(): Promise<void> {
+  const site = await servePages(PAGE);
+  const start: number[] = [];
+  const first: number[] = [];
+  const linked: number[] = [];
+  for (let run = 0; run < RUNS; run++) {
+    start.push(await waitMs(site.url, 'input[type="file"]'));
+    first.push(await waitMs(`${site.url}/?sample=lecture`, STEP));
+    linked.push(await waitMs(`${site.url}/?sample=lecture&write=11-3`, STEP));
+  }
+
+  site.close();
+  judgeRatio("its first slide", [median(first), "ms"], [median(start), "the start page"]);
+  judgeRatio("a link to a chapter", [median(linked), "ms"], [median(start), "the start page"]);
+}
