@@ -308,6 +308,20 @@ describe("a member is only suspected", () => {
     expect(run(1, ONLY_B, 500)).toBe("suspected");
   });
 
+  it("if it missed three slow calls, and another has answered each by name", () => {
+    const { run } = watch();
+    expect(run(2, `${CALLS}, ba beat-reply`, 3_000)).toBe("unknown");
+    expect(run(1, `${CALLS}, ba beat-reply`, 3_000)).toBe("weaklySuspected");
+    expect(run(2, `${CALLS}, ba beat-reply`, 3_000)).toBe("suspected");
+  });
+
+  it("not so early if the replies are a sample, or may be requests", () => {
+    const { run } = after(2, `${CALLS}, ba beat-reply`, 3_000);
+    run(1, CALLS, 3_000);
+    expect(run(1, `${CALLS}, ba beat-reply`, 3_000)).toBe("unknown");
+    expect(watch().run(4, ONLY_B, 3_000)).toBe("unknown");
+  });
+
   it("while the others still answer", () => {
     const { run } = watch("bcd");
     expect(run(8, "ba ack, da ack")).toBe("suspected");

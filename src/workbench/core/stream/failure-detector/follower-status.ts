@@ -4,8 +4,9 @@
  *
  * A *call* is a message from the leader to the follower. A *round* is a time in which the followers
  * send the same kind of message. Exporters report different parts of the traffic, so there are
- * five tests, and the worst result counts:
+ * six tests, and the worst result counts:
  * - `silenceAtCalls`: the leader's heartbeats to c used to get replies, and now get none.
+ * - `silenceAtFirstCalls`: b has replied to each of the first few heartbeats, and c to none.
  * - `silenceAtRounds`: b and c used to reply together, and now only b does.
  * - `silenceInSample`: some of c's replies used to be reported, and now none are.
  * - `silenceAtRewording`: the replies ended just as the calls to c changed their words.
@@ -53,6 +54,7 @@ export function statusFrom(all: readonly MessageSeries[], at: number): FollowerS
   let worst = UNKNOWN;
   for (const series of all) {
     worst = worseOf(worst, silenceAtCalls(series));
+    worst = worseOf(worst, silenceAtFirstCalls(series));
     worst = worseOf(worst, silenceAtRounds(series, at));
     worst = worseOf(worst, silenceInSample(series));
     worst = worseOf(worst, silenceAtRewording(series));
@@ -144,6 +146,23 @@ function silenceAtCalls(series: MessageSeries): FollowerStatus {
   if (isNamed || repliers.length >= Math.min(2, kind.series.length)) return silenceOf(counter);
 
   return repliers.some(answersOneKind) ? SUSPECTED : UNKNOWN;
+}
+
+/**
+ * Judges a follower that has never replied, while slow calls have given the others too few turns to
+ * show how the stream reports replies. A sample may begin like that, so this is only a doubt.
+ */
+function silenceAtFirstCalls({ kind, calls, heardAt }: MessageSeries): FollowerStatus {
+  if (heardAt > -Infinity) return UNKNOWN;
+  const own = calls.find(({ call }) => call === kind.repliesTo);
+  if (own === undefined || !isOverdue(own, heardAt)) return UNKNOWN;
+
+  // The reply to the newest call may be on its way.
+  const answersEach = ({ call, received, expected, missed }: ReplyCounter): boolean =>
+    call === own.call && received >= MIN_ROUNDS && received === expected && missed <= 1;
+  const heard = kind.series.filter((each) => each.heardAt > -Infinity);
+  const isComplete = heard.length > 0 && heard.every((each) => each.calls.some(answersEach));
+  return isComplete ? WEAKLY_SUSPECTED : UNKNOWN;
 }
 
 /** A mock's random events may be named as replies, so only those that follow their call count. */
