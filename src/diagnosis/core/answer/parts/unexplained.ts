@@ -18,7 +18,7 @@ import {
 import type { Report, ReportProblem, Place } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { lacksOnlyMajority } from "../final-situation.ts";
-import { ASK_AGAIN, REPORT_REPLIES } from "../sources/unchecked-parts.ts";
+import { ASK_AGAIN, REPORT_REPLIES, adviceOnReplies } from "../sources/unchecked-parts.ts";
 import { timesText } from "./places.ts";
 import type { AnswerStatus } from "./status.ts";
 import { leaderNamed } from "./leaders.ts";
@@ -91,9 +91,11 @@ function adviceOnStream(report: Report): string | undefined {
   const lacksStates = [...report.cluster.nodes.values()].some(
     ({ isStateless, role }) => isStateless === true && role === "unknown",
   );
-  return lacksStates
-    ? `Have the exporter give every node a “state”, or ${REPORT_REPLIES}.`
-    : ASK_AGAIN;
+  if (lacksStates) return `Have the exporter give every node a “state”, or ${REPORT_REPLIES}.`;
+
+  // Waiting doesn't tell a member that was dead from the start from one whose replies are left out.
+  const { unheard, situation, nameOf } = report;
+  return unheard === undefined ? ASK_AGAIN : adviceOnReplies(unheard, situation, nameOf);
 }
 
 /** Lists the warnings of the whole logs, unless a recognised cause makes them needless. */
