@@ -23,6 +23,8 @@ export interface Cluster {
   readonly noMajoritySince?: Instant | undefined;
   /** The end of the stream's abridged past, which has only votes and changes of role. */
   readonly abridgedUntil?: Instant | undefined;
+  /** When `origin.reach` last ended: from then on, the exporters knew of no cut. */
+  readonly reachEndedAt?: Instant | undefined;
   /** The `order` of the next node that appears. */
   readonly nextOrder: number;
   /** The last members that were removed. They may never learn of it, and go on asking for votes. */

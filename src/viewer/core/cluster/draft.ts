@@ -17,6 +17,7 @@ export interface ClusterDraft {
   leaderlessSince: Instant | undefined;
   noMajoritySince: Instant | undefined;
   abridgedUntil: Instant | undefined;
+  reachEndedAt: Instant | undefined;
   nextOrder: number;
   removed: Cluster["removed"];
   voterChange: Cluster["voterChange"];
@@ -45,6 +46,7 @@ function copyWith(cluster: Cluster, nodes: ClusterDraft["nodes"]): ClusterDraft 
     leaderlessSince: cluster.leaderlessSince,
     noMajoritySince: cluster.noMajoritySince,
     abridgedUntil: cluster.abridgedUntil,
+    reachEndedAt: cluster.reachEndedAt,
     nextOrder: cluster.nextOrder,
     removed: cluster.removed,
     voterChange: cluster.voterChange,

@@ -15,9 +15,11 @@ import type { ClusterDraft } from "./draft.ts";
 /** Takes the origin from a `state`. If that has none, the persistent fields of the last one stay. */
 export function replaceOrigin(draft: ClusterDraft, message: StateMessage, at: Instant): void {
   if (draft.origin?.abridged) draft.abridgedUntil = at;
+  const hadReach = draft.origin?.reach !== undefined;
   draft.origin = message.origin
     ? persistentPartOf(message.origin)
     : carriedOverOrigin(draft.origin);
+  if (hadReach && draft.origin?.reach === undefined) draft.reachEndedAt = at;
   draft.cuts = draft.origin?.cuts && datedCuts(draft.origin.cuts, draft.cuts, at, message.ts);
 }
 

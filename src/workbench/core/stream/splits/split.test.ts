@@ -36,3 +36,31 @@ it("believes a cut in spite of a message across it that is only reported late", 
   expect(isSplitAt(18_000, 10_500, "delivered")).toBe(true);
   expect(isSplitAt(18_000, 12_000, "delivered")).toBe(false);
 });
+
+/** a leads b and c leads d, until `at`. At 10 s the exporters cease to report that cut. */
+function sidesAfterHealing(at: number): readonly (readonly string[])[] | undefined {
+  const fixture = createClusterFixture();
+  const nodes = reportsOf("a:leader b:follower c:leader d:follower");
+  const reach = [
+    { from: "a", hears: ["a", "b"], misses: ["c", "d"] },
+    { from: "c", hears: ["c", "d"], misses: ["a", "b"] },
+  ];
+
+  fixture.receive(0, { type: "state", nodes });
+  for (let sentAt = 500; sentAt <= at; sentAt += 500) {
+    fixture.receive(sentAt, { type: "event", source: "a", target: "b", details: "heartbeat" });
+    fixture.receive(sentAt, { type: "event", source: "c", target: "d", details: "heartbeat" });
+  }
+
+  const cut = reduce(EMPTY_CLUSTER, { type: "state", nodes, origin: { reach } }, START);
+  const healed = reduce(cut, { type: "state", nodes }, instant(10_000));
+  return splitAt(fixture.eventLog, healed, instant(at))?.sides.map(({ members }) => members);
+}
+
+it("takes silence for a split only once the members have had time to meet after a healed cut", () => {
+  expect(sidesAfterHealing(11_000)).toBeUndefined();
+  expect(sidesAfterHealing(13_000)).toEqual([
+    ["a", "b"],
+    ["c", "d"],
+  ]);
+});

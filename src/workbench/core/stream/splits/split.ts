@@ -25,6 +25,7 @@ import {
   originTraits,
   LATE_REPORT_MS,
   REACTION_MS,
+  STAGGER_MS,
   CANDIDATE_PAUSE_MS,
 } from "../../../../viewer/core/protocol/index.ts";
 import type { Split, SplitSide } from "../../../../viewer/core/picture/overlays/index.ts";
@@ -116,7 +117,9 @@ export function splitAt(
   const { knowsCuts, includesPeerReports } = originTraits(present.origin);
   const isDoubtful = (group: MemberGroup): boolean =>
     !includesPeerReports && mayBeChance(group, members, recent.paths, at);
-  if (isSilence && (knowsCuts || groups.some(isDoubtful))) return undefined;
+  // After a cut has healed, the members meet again one by one.
+  const isHealing = at - (present.reachEndedAt ?? -Infinity) < STAGGER_MS;
+  if (isSilence && (knowsCuts || isHealing || groups.some(isDoubtful))) return undefined;
 
   return { ...onset, evidence, sides: sidesOf(sides, cluster), voters: cluster.counts.voters };
 }
