@@ -32,7 +32,7 @@ function knownOf(told: KeptFact): KnownFact {
 
   const { term: _, ...rest } = told as KeptFact & { readonly term?: number };
   const fields = Object.entries(rest).filter(([, value]) => value !== undefined);
-  const known = { fields, kept: Object.assign(blankOf(told.type), rest) };
+  const known: KnownFact = { fields, kept: Object.assign(blankOf(told.type), rest) };
   added += 1;
   if (added % RECENT.inAll === 0) recent.clear();
   recent.set(key, [known].concat(all.slice(0, RECENT.perKey - 1)));
