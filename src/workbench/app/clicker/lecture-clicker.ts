@@ -2,12 +2,16 @@
 import type { Replay } from "../../core/history/tell/election-replay/index.ts";
 import { Clicker } from "./clicker.ts";
 import { readAddress } from "../browser/index.ts";
-import { whenRead } from "../slow-motion/index.ts";
+import { isRead, whenRead } from "../slow-motion/index.ts";
 import type { AppStore, Session } from "../store/index.ts";
 import { findReplay, hasFirstChapter, withSlides } from "./chapter-replay.ts";
 import { CHAPTERS } from "./chapters.ts";
 
-const text = { first: "The lecture begins here.", last: "The lecture ends here." };
+const text = {
+  first: "The lecture begins here.",
+  last: "The lecture ends here.",
+  loading: "Loading the lecture…",
+};
 
 export class LectureClicker extends Clicker {
   readonly #store: AppStore;
@@ -17,7 +21,7 @@ export class LectureClicker extends Clicker {
   #place = { chapter: 0, step: 0 };
   /** The title of that chapter, which tells it from any other replay. */
   #title: string | undefined;
-  /** The chapter that a click has asked for before it was read. Any other move takes that back. */
+  /** The chapter to open as soon as it has been read. Any move in a replay takes that back. */
   #awaited: number | undefined;
 
   constructor(store: AppStore) {
@@ -26,21 +30,21 @@ export class LectureClicker extends Clicker {
   }
 
   override start(): () => void {
-    this.#store.getState().session?.playhead?.pause();
+    const { session, slowMotion } = this.#store.getState();
+    session?.playhead?.pause();
+    if (slowMotion === undefined) this.#await(0);
+
     const stops = [
       super.start(),
-      this.#store.subscribe(({ slowMotion }, before) => {
-        if (slowMotion !== before.slowMotion) this.#follow();
+      this.#store.subscribe((state, before) => {
+        if (state.slowMotion === before.slowMotion) return;
+        this.#awaited = undefined;
+        if (state.notice === text.loading) state.dismissNotice();
+        this.#follow();
       }),
-      whenRead(this.#store, (session) => this.#addChapters(session, CHAPTERS.length)),
+      // Reading takes seconds, so the first chapter begins meanwhile.
+      whenRead(this.#store, (read) => this.#openAwaited(read), hasFirstChapter),
     ];
-
-    // Reading takes seconds, so begin meanwhile, unless a link is about to open its own replay.
-    const { election, write, return: back } = readAddress();
-    if (this.#replays.length === 0 && (election ?? write ?? back) === undefined) {
-      const addFirst = (session: Session): boolean => this.#addChapters(session, 1);
-      stops.push(whenRead(this.#store, addFirst, hasFirstChapter));
-    }
 
     return () => {
       for (const stop of stops) stop();
@@ -52,6 +56,7 @@ export class LectureClicker extends Clicker {
     const { chapter, step } = this.#place;
     if (slowMotion && slowMotion.step < slowMotion.replay.steps.length - 1) return super.goOn();
 
+    if (this.#awaited !== undefined) return showNotice(text.loading);
     if (!this.#isInView()) return this.#open(chapter, step);
     if (chapter === CHAPTERS.length - 1) return showNotice(text.last);
     this.#open(chapter + 1, 0);
@@ -62,21 +67,39 @@ export class LectureClicker extends Clicker {
     const { chapter, step } = this.#place;
     if (slowMotion && slowMotion.step > 0) return super.goBack();
 
+    if (this.#awaited !== undefined) return showNotice(text.loading);
     if (!this.#isInView()) return this.#open(chapter, step);
     if (chapter === 0) return showNotice(text.first);
     this.#open(chapter - 1, Infinity);
   }
 
-  /** Finds the replays of the first `count` chapters, and opens the one that is due. */
-  #addChapters(session: Session, count: number): true {
-    const isBeginning = this.#replays.length === 0;
+  #await(chapter: number): void {
+    this.#awaited = chapter;
+    this.#store.getState().showNotice(text.loading);
+  }
+
+  /** Returns whether nothing is left to wait for. */
+  #openAwaited(session: Session): boolean {
+    this.#findReplays(session);
+    this.#follow();
+
+    const awaited = this.#awaited;
+    const isDue = awaited !== undefined && awaited < this.#replays.length;
+    if (isDue && !this.#isLinkOpening()) this.#open(awaited, 0);
+    return isRead(session) && this.#awaited === undefined;
+  }
+
+  #findReplays(session: Session): void {
+    const count = isRead(session) ? CHAPTERS.length : Number(hasFirstChapter(session));
     const added = CHAPTERS.slice(this.#replays.length, count);
     this.#replays = [...this.#replays, ...added.map((chapter) => findReplay(session, chapter))];
+  }
 
-    if (isBeginning && this.#store.getState().slowMotion === undefined) this.#open(0, 0);
-    if (this.#awaited !== undefined) this.#open(this.#awaited, 0);
-    this.#follow();
-    return true;
+  /** Whether the address names a replay that will open once the whole recording has been read. */
+  #isLinkOpening(): boolean {
+    const { election, write, return: back } = readAddress();
+    const isLinked = (election ?? write ?? back) !== undefined;
+    return isLinked && this.#store.getState().slowMotion === undefined;
   }
 
   #isInView(): boolean {
@@ -86,9 +109,8 @@ export class LectureClicker extends Clicker {
 
   /** Notes the step in view. If a link or a button has opened a chapter's replay, adds its slides. */
   #follow(): void {
-    const { slowMotion } = this.#store.getState();
-    this.#awaited = undefined;
-    if (slowMotion === undefined) return;
+    const { session, slowMotion } = this.#store.getState();
+    if (session === undefined || slowMotion === undefined) return;
 
     const { replay, step, isPlaying } = slowMotion;
 
@@ -97,6 +119,7 @@ export class LectureClicker extends Clicker {
       return;
     }
 
+    this.#findReplays(session);
     const chapter = this.#replays.findIndex(
       (each) => each?.type === replay.type && each.steps.at(-1)?.at === replay.steps.at(-1)?.at,
     );
@@ -107,7 +130,7 @@ export class LectureClicker extends Clicker {
   #open(index: number, step: number, plain = this.#replays[index]): void {
     const { session, startSlowMotion } = this.#store.getState();
     const chapter = CHAPTERS[index];
-    this.#awaited = chapter && index >= this.#replays.length ? index : undefined;
+    if (index >= this.#replays.length) return this.#await(index);
     if (session === undefined || chapter === undefined || plain === undefined) return;
 
     const replay = withSlides(session, chapter, plain);

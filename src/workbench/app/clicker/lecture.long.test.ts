@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { readRun } from "../../../../tests/support/server/exporter-runs.ts";
 import { instant } from "../../../viewer/core/base/index.ts";
+import { watchWrite } from "../slow-motion/index.ts";
 import { isAsking, wordedReplay } from "../store/index.ts";
 import { CHAPTERS } from "./chapters.ts";
 import { LectureClicker } from "./lecture-clicker.ts";
@@ -143,6 +144,8 @@ test("going back leads to the first slide, and answered questions don't come aga
   expect(look().said).toBe(screens.at(-1)?.said);
 });
 
+const LOADING = "Loading the lecture…";
+
 function drawn({ worded, step }: ReturnType<typeof look>) {
   const { cluster, ...rest } = worded.steps[step]!;
   const nodes = [...cluster.nodes.values()].map(({ uuid, role, raft }) => ({ uuid, role, raft }));
@@ -167,13 +170,29 @@ test("the first chapter is given while the rest is read, and a click beyond it i
     early.goOn();
   }
   expect(look(page).said).toBe(screens[second - 1]?.said);
+  expect(page.store.getState().notice).toBe(LOADING);
 
   read(page);
   await expect.poll(() => look(page).said, { timeout: 30_000 }).toBe("We kill the leader.");
+  expect(page.store.getState().notice).toBeUndefined();
 }, 120_000);
 
-test("a link to a later chapter doesn't show the first one meanwhile", async () => {
+test("a link's step is the first to be shown, whatever is clicked while it loads", async () => {
   vi.stubGlobal("location", { href: "http://localhost/?sample=lecture&write=11-3" });
+  vi.stubGlobal("matchMedia", () => ({ matches: true }));
+  const { page, early } = await startEarly();
+  early.goOn();
+  expect(page.store.getState()).toMatchObject({ slowMotion: undefined, notice: LOADING });
+
+  read(page);
+  watchWrite(page.store, { index: 11, term: 3 });
+  expect(look(page).replay.title).toBe("Recording, 3 of 7: A cut");
+  expect(page.store.getState().notice).toBeUndefined();
+}, 120_000);
+
+test("the first chapter opens if a link leads nowhere", async () => {
+  vi.stubGlobal("location", { href: "http://localhost/?sample=lecture&write=99-9" });
   const { page } = await startEarly();
-  expect(page.store.getState().slowMotion).toBeUndefined();
+  vi.stubGlobal("location", { href: "http://localhost/?sample=lecture" });
+  await expect.poll(() => page.store.getState().slowMotion?.step, { timeout: 30_000 }).toBe(0);
 });

@@ -7,7 +7,7 @@ export {
   latestElection,
   sharedElection,
 } from "./WatchButton.tsx";
-export { followReplayLinks, sharedReplayParameters, whenRead } from "./replay-links.ts";
+export { followReplayLinks, isRead, sharedReplayParameters, whenRead } from "./replay-links.ts";
 export { findDrawnWrite, findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
 export { findLastRequest, findRecentBurst, requestReplayOf } from "./requests.ts";
 export { watchReturn } from "./returns.ts";

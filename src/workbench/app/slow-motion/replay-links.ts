@@ -277,10 +277,7 @@ export function whenRead(
     name ??= session?.name;
     if (session?.name !== name) return stop();
     if (session === undefined || session.isReplaying?.()) return;
-    const { status, cluster } = session.journal.observer;
-    const isRead =
-      session.name.type === "recording" ? status?.type === "ended" : cluster.isDescribed;
-    if ((isRead || isFarEnough?.(session)) && open(session)) stop();
+    if ((isRead(session) || isFarEnough?.(session)) && open(session)) stop();
   };
 
   // Poll, because the store doesn't change while a recording is read ahead of its playhead.
@@ -288,6 +285,11 @@ export function whenRead(
   const stop = (): void => window.clearInterval(timer);
   look();
   return stop;
+}
+
+export function isRead({ name, journal }: Session): boolean {
+  const { status, cluster } = journal.observer;
+  return name.type === "recording" ? status?.type === "ended" : cluster.isDescribed;
 }
 
 function findLinked(session: Session, time: number | undefined): Election | undefined {
