@@ -255,11 +255,16 @@ function analyseLogs(
   const groups = found.groups.map(({ name }) => name);
   if (group !== undefined && !groups.includes(group)) return fail(noSuchGroup(group, groups));
 
+  // Only several groups need the facts again in the order of their lines, and that list is large.
+  return ok(formsOf(found, found.allGroups ? logs : { ...logs, facts: [] }, isPartial));
+}
+
+function formsOf(found: LogHistory, logs: ReadLogs, isPartial: boolean): HistoryForms {
   const report = reportOfLogs(found, logs);
   // The history of a single group, for the JSON fields that can't describe several.
   const single = (): LogHistory => (found.allGroups ? historyOf(logs) : found);
 
-  return ok({
+  return {
     report,
     input: { isPartial, unreadLines: logs.unreadCount },
     json: () => {
@@ -270,7 +275,7 @@ function analyseLogs(
       const told = { status: statusToKeep(report), problems: report.problems, isShared: true };
       return recordingParts(hasRoles(found) ? found : single(), logs, told);
     },
-  });
+  };
 }
 
 function noSuchGroup(wanted: string, groups: readonly string[]): string {

@@ -19,5 +19,5 @@ it("reads ahead into memory that was given back, never into a block that is in u
   expect(Buffer.concat(copies).equals(bytes)).toBe(true);
 
   // Two blocks take turns.
-  expect([used.length, new Set(used).size]).toEqual([17, 2]);
+  expect([used.length, new Set(used).size]).toEqual([33, 2]);
 });

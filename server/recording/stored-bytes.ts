@@ -14,9 +14,9 @@ import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { promisify } from "node:util";
 
-const BLOCK_BYTES = 1_048_576;
+const BLOCK_BYTES = 524_288;
 /** Files below this size are read synchronously, which is faster than using the thread pool. */
-const SMALL_BYTES = BLOCK_BYTES / 4;
+const SMALL_BYTES = BLOCK_BYTES / 2;
 const readLater = promisify(read);
 
 export class StoredBytes {

@@ -25,7 +25,11 @@ export function outsidersIn({
   unusedHosts = [],
 }: MemberLines): (tally: ShapeTally) => string | undefined {
   const programs = new Map<string, Set<string | undefined>>();
-  for (const { source, program } of facts) entryOf(programs, source, () => new Set()).add(program);
+  const noPrograms = (): Set<string | undefined> => new Set();
+  facts.forEach(({ source, program }) => {
+    entryOf(programs, source, noPrograms).add(program);
+  });
+
   const byFile = new Map<string, Writers>();
   for (const [source, own] of programs) {
     const [file = "", host] = source.split("\n");

@@ -107,6 +107,9 @@ export function historyIn(
   const leaders = leadershipsOf(sources);
   const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
 
+  // These take the most memory while they are worked out, so they come before the other lists.
+  const elections = findElections(leaders, sources).map((each) => extended(each, NO_REASON));
+
   const history: LogHistory = {
     members: members.all,
     areAllMembersKnown: sources.roster.isWhole,
@@ -116,7 +119,7 @@ export function historyIn(
     leaders,
     attempts: attemptsOf({ facts, signs, leaders }, members.named),
     ...traceStatuses(leaders, { ...sources, roster: new Roster(facts, evidence, ends) }),
-    elections: findElections(leaders, sources).map((election) => extended(election, NO_REASON)),
+    elections,
     ...covered,
     endUndated,
     gaps: gapsOf(sources),
