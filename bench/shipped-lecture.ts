@@ -1,6 +1,6 @@
 /** Measures the wait for the recorded lecture that comes with the page, beside its start page. */
 import { fileURLToPath } from "node:url";
-import { openChromium } from "./chromium.ts";
+import { firstVisitMs } from "./first-visit.ts";
 import { sized } from "./form.ts";
 import { servePages } from "./pages-server.ts";
 import { median } from "./table.ts";
@@ -23,17 +23,8 @@ function meterFirstFrame(selector: string): void {
   requestAnimationFrame(look);
 }
 
-/** From navigation, in a browser that has nothing cached. */
-async function waitMs(address: string, selector: string): Promise<number> {
-  const chromium = await openChromium({ uncapped: false });
-  const page = await chromium.newPage();
-  await page.prepare(meterFirstFrame, selector);
-  await page.goto(address);
-  await page.until(() => window.delays.length > 0);
-  const [time = NaN] = await page.evaluate(() => window.delays);
-  await page.close();
-  await chromium.close();
-  return time;
+function waitMs(address: string, selector: string): Promise<number> {
+  return firstVisitMs(address, meterFirstFrame, selector);
 }
 
 export async function benchShippedLecture(): Promise<void> {

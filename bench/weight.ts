@@ -1,6 +1,6 @@
 /** Measures a first visit: what it loads, and the time until the whole page is there. */
 import { execFileSync } from "node:child_process";
-import { openChromium } from "./chromium.ts";
+import { firstVisitMs } from "./first-visit.ts";
 import { sized } from "./form.ts";
 import { meterWholePage } from "./meters.ts";
 import { startCommand } from "./processes.ts";
@@ -19,19 +19,6 @@ function judgeSize(): void {
   judgeAmount("scripts and styles", [requests, "requests"], ["≤", mostRequests]);
 }
 
-/** From navigation to the whole page, in a browser that has nothing cached. */
-async function wholePageMs(address: string): Promise<number> {
-  const chromium = await openChromium({ uncapped: false });
-  const page = await chromium.newPage();
-  await page.prepare(meterWholePage);
-  await page.goto(address);
-  await page.until(() => window.delays.length > 0);
-  const [time = NaN] = await page.evaluate(() => window.delays);
-  await page.close();
-  await chromium.close();
-  return time;
-}
-
 export async function benchWeight({ pages }: Sites): Promise<void> {
   judgeSize();
   const options = ["--no-chaos", "--export-port", "0", "--allow-origin", pages];
@@ -40,8 +27,8 @@ export async function benchWeight({ pages }: Sites): Promise<void> {
   const ours: number[] = [];
   const react: number[] = [];
   for (let run = 0; run < RUNS; run++) {
-    ours.push(await wholePageMs(demo.url));
-    react.push(await wholePageMs(emptyPage));
+    ours.push(await firstVisitMs(demo.url, meterWholePage));
+    react.push(await firstVisitMs(emptyPage, meterWholePage));
   }
 
   demo.close();
