@@ -255,7 +255,7 @@ function analyseLogs(
   const groups = found.groups.map(({ name }) => name);
   if (group !== undefined && !groups.includes(group)) return fail(noSuchGroup(group, groups));
 
-  // Only several groups need the facts again in the order of their lines, and that list is large.
+  // Let go of the large list of unsorted facts, unless a single group's history may yet need it.
   return ok(formsOf(found, found.allGroups ? logs : { ...logs, facts: [] }, isPartial));
 }
 

@@ -107,7 +107,7 @@ export function historyIn(
   const leaders = leadershipsOf(sources);
   const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
 
-  // These take the most memory while they are worked out, so they come before the other lists.
+  // Finding the elections takes the most memory, so do it before the other lists exist.
   const elections = findElections(leaders, sources).map((each) => extended(each, NO_REASON));
 
   const history: LogHistory = {

@@ -84,7 +84,7 @@ function allWords(): readonly MarkedWords[] {
 
 let shared: WordSearch | WeakRef<WordSearch> | undefined;
 
-/** Returns the shared word search. It takes 10 MB, and as long to build as 10,000 lines to read. */
+/** Returns the shared word search. It takes 10 MB and is slow to build, so it is kept. */
 export function wordSearch(): WordSearch {
   const search = shared instanceof WeakRef ? shared.deref() : shared;
   if (search !== undefined) return search;
