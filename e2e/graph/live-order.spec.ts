@@ -27,7 +27,7 @@ const ELECTION = [
 ];
 const LIVE = [CRASH, later(1_000), ...ELECTION.flatMap((frames) => [...frames, later(1)])];
 
-/** The election comes after 1 s, and the recording goes on for 2.5 s. */
+/** The election comes after 1 s, and the recording goes on for 4 s. */
 const RECORDING = [
   '{"format":"raftglass-recording","version":1}',
   ...[
@@ -35,7 +35,7 @@ const RECORDING = [
     [100, event(OLD, NEW, "heartbeat")],
     [100, CRASH],
     ...ELECTION.flat().map((frame, n) => [n === 0 ? 800 : 0.2, frame]),
-    ...Array.from({ length: 5 }, () => [500, event(NEW, VOTERS[0]!, "heartbeat")]),
+    ...Array.from({ length: 8 }, () => [500, event(NEW, VOTERS[0]!, "heartbeat")]),
   ].map(([pauseMs, frame]) => JSON.stringify([pauseMs, "f", frame])),
 ].join("\n");
 
@@ -60,14 +60,16 @@ function notePaintedTexts(): void {
 }
 
 test.describe("live", () => {
-  test.beforeEach(async ({ raftglass, exporter, clock }) => {
+  test.beforeEach(async ({ page, raftglass, exporter, clock }) => {
     await raftglass.showAtRest(exporter.address);
     await clock.stop();
     exporter.send(...LIVE, later(300));
-    await expect(raftglass.health).toContainText("node-2 leads");
+    await expect(page.locator(".spoken-votes")).toHaveText(
+      "node-3, node-4 and node-5 voted for node-2.",
+    );
   });
 
-  test("the ring fills one by one, and the sentence waits for the crown", async ({
+  test("the ring fills one by one, and header and sentence wait for the crown", async ({
     page,
     raftglass,
     clock,
@@ -75,22 +77,26 @@ test.describe("live", () => {
     await expect.poll(winner(page)).toBe("candidate, 1 of 5 votes");
     await expect(raftglass.summary).toContainText("node-2 is asking for votes");
 
-    await clock.pass(550);
+    await clock.pass(1_550);
     for (const votes of [2, 3, 4]) {
-      await clock.pass(150);
+      await clock.pass(200);
       await expect.poll(winner(page)).toBe(`candidate, ${votes} of 5 votes`);
     }
 
     await expect(raftglass.summary).toContainText("node-2 is asking for votes");
-    await clock.pass(150);
+    await expect(raftglass.health).toContainText(/No leader.*node-2 is asking for votes/);
+    await expect(raftglass.health).not.toContainText("node-2 leads");
+    await clock.pass(250);
     await expect.poll(winner(page)).toBe("leader, 4 of 5 votes");
-    await expect(raftglass.summary).toContainText(toldWin("node-2"));
+    await expect(raftglass.summary).toContainText(`${toldWin("node-2")} with 4 of 5 votes`);
+    await expect(raftglass.health).toContainText("node-2 leads");
   });
 
   test("a saved image has the true moment", async ({ page }) => {
     await expect.poll(winner(page)).toBe("candidate, 1 of 5 votes");
     const svg = (await saved(page, "image", shareText.image.graphSvg)).bytes.toString();
     expect(svg).toContain("4 of 5 votes");
+    expect(svg).toContain("voted for");
     expect(svg).not.toContain("1 of 5 votes");
   });
 
@@ -143,7 +149,7 @@ test("an embedded recording gets the order, and its messages don't wait", async 
     .poll(async () => (await embedding.said("state")).at(-1)?.sentence)
     .toContain("node-2 leads");
 
-  await pass(1_500);
+  await pass(2_400);
   await expect.poll(drawn).toBe("leader");
   await server.close();
 });

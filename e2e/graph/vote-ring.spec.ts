@@ -77,8 +77,11 @@ for (const hasExtensions of [true, false]) {
       ).toBeVisible();
       exporter.send(...votes.grant(4, 2), votes.become(2, "leader"), ...votes.wait());
       await expect.poll(() => ringOf(raftglass, 2)).toBe("granted granted granted | open open");
-      await expect(spoken(page)).toHaveText("node-2: 3 of 5 votes; a majority is 3.");
-      exporter.send(...votes.wait(), ...votes.wait());
+      await expect(spoken(page)).toHaveText(
+        "node-2: 3 of 5 votes; a majority is 3. node-3 voted for node-2. node-4 voted for node-2.",
+      );
+      await expect(page.locator(".spoken-votes")).toHaveText("node-3 and node-4 voted for node-2.");
+      exporter.send(...votes.wait(), ...votes.wait(), ...votes.wait());
       await expect(spoken(page)).toBeEmpty();
 
       await raftglass.summary.getByRole("button", { name: /slow motion/i }).click();
@@ -129,7 +132,9 @@ for (const hasExtensions of [true, false]) {
       await expect(raftglass.row("node-2")).toContainText("10.0.0.99");
       await raftglass.idle();
       expect(await raftglass.frames()).toBe(painted);
-      await expect(spoken(page)).toHaveText("node-2: 2 of 5 votes; a majority is 3.");
+      await expect(spoken(page)).toHaveText(
+        "node-2: 2 of 5 votes; a majority is 3. node-5 voted for node-2.",
+      );
     });
   });
 }

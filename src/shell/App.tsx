@@ -4,6 +4,7 @@ import type { GraphModel } from "../viewer/app/graph/index.ts";
 import { useStartButton } from "../workbench/app/clicker/index.ts";
 import { readAddress } from "../workbench/app/browser/index.ts";
 import type { Actions, AppStore } from "../workbench/app/store/index.ts";
+import { describeVoters } from "../workbench/app/summary/win-summary.ts";
 import { pageText } from "../workbench/app/ui/page.text.ts";
 import { ErrorMessage } from "../workbench/app/ui/ErrorMessage.tsx";
 import { passFocusOn } from "../workbench/app/ui/pass-focus-on.ts";
@@ -123,10 +124,16 @@ function PageContent({ graph }: Pick<AppProps, "graph">) {
 /** What a screen reader is told. It is apart, so that news doesn't render the whole page again. */
 function Announcement() {
   const announcement = useAppStore((state) => state.announcement);
+  const voters = useAppStore(describeVoters);
   return (
-    <div className="hidden" role="status" aria-label={pageText.announcements}>
-      {announcement}
-    </div>
+    <>
+      <div className="hidden" role="status" aria-label={pageText.announcements}>
+        {announcement}
+      </div>
+      <p className="hidden spoken-votes" aria-live="polite" aria-atomic="true">
+        {voters}
+      </p>
+    </>
   );
 }
 

@@ -1,109 +1,17 @@
 /** What a running picture shows of an election and a write that take a few milliseconds. */
 import { describe, expect, it } from "vitest";
-import { drawnPage } from "../../tests/support/app/drawn-page.ts";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { watch } from "../../tests/support/app/watched-cluster.ts";
 import { toldWin } from "../../tests/support/core/wins.ts";
 import { openPlayhead } from "../workbench/app/playback/past-playhead.ts";
 import { Drawing } from "../workbench/app/store/drawing.ts";
 import { instant } from "../viewer/core/base/index.ts";
-import { leadersOf, statusOf } from "../viewer/core/cluster/index.ts";
-
-type Surroundings = Parameters<ReturnType<typeof drawnPage>["frame"]>[0];
-
-/** An exporter without extensions, whose leader a is `current`. A message takes `gapMs`. */
-function watch({ names = "abcde", gapMs = 1, more = {}, heartbeat = "heartbeat" } = {}) {
-  const page = fakePage(undefined, 65_536);
-  const drawn = drawnPage(page.store);
-  let now = 0;
-
-  const send = (type: string, data: object): void => {
-    page.advance(now, JSON.stringify({ type, data }));
-    now += gapMs;
-  };
-  const nodeOf = (uuid: string, role: string) => ({
-    uuid,
-    commonName: uuid,
-    state: uuid === "a" ? `current|${role}` : role,
-  });
-  const become = (uuid: string, role: string): void =>
-    send("nodechange", { action: "update", node: nodeOf(uuid, role) });
-  const say = (source: string, target: string, details: string): void =>
-    send("event", { source, target, details, ...more });
-  const call = (caller: string, others: string, request: string, reply: string): void => {
-    for (const other of others) say(caller, other, request);
-    for (const other of others) say(other, caller, reply);
-  };
-
-  const look = (surroundings?: Surroundings) => {
-    page.advance(now);
-    const frame = drawn.frame(surroundings);
-    const { packets, kindName, rings } = frame.scene;
-    const kinds = Array.from(packets.kind.subarray(0, packets.count), kindName);
-
-    return {
-      ...frame,
-      roleOf: (uuid: string) => statusOf(frame.picture.cluster.nodes.get(uuid)!),
-      votes: [...rings.values()].map(({ votes }) => votes.granted).join(),
-      flying: [...new Set(kinds)].join(),
-    };
-  };
-
-  /** What `read` gives in each frame of this time, without repeats. */
-  const film = (ms: number, read: (frame: ReturnType<typeof look>) => string): string[] => {
-    const seen: string[] = [];
-    for (const end = now + ms; now < end; now += 20) {
-      const text = read(look());
-      if (text !== "" && text !== seen.at(-1)) seen.push(text);
-    }
-    return seen;
-  };
-
-  const others = (of: string): string => names.replace(of, "");
-  const beat = (leader: string, followers = others(leader)): void =>
-    call(leader, followers, heartbeat, `${heartbeat}-reply`);
-
-  send("state", { nodes: Array.from(names, (n) => nodeOf(n, n === "a" ? "leader" : "follower")) });
-  for (let count = 0; count < 8; count += 1) {
-    beat("a");
-    look();
-    now += 500;
-  }
-
-  return {
-    page,
-    drawn,
-    become,
-    say,
-    call,
-    look,
-    film,
-    beat,
-    now: () => now,
-    pass: (ms: number): void => {
-      now += ms;
-    },
-    write: (): void => {
-      say("b", "a", "write-request");
-      call("a", others("a"), "append-entries", "append-entries-reply");
-    },
-    /** b wins with the votes of all but a. */
-    elect: ({ isDeathReported = true } = {}): void => {
-      if (isDeathReported) become("a", "inactive");
-      now += 1_500;
-      look();
-      become("b", "candidate");
-      call("b", names.slice(2), "request-vote", "vote-granted");
-      become("b", "leader");
-      beat("b", names.slice(2));
-    },
-  };
-}
+import { leadersOf } from "../viewer/core/cluster/index.ts";
 
 describe("an election", () => {
   it.each([1, 0])("fills the ring before the crown, if a message takes %i ms", (gapMs) => {
     const { elect, film } = watch({ gapMs });
     elect();
-    expect(film(2_000, ({ roleOf, votes }) => `${roleOf("b")} ${votes}`)).toEqual([
+    expect(film(3_000, ({ roleOf, votes }) => `${roleOf("b")} ${votes}`)).toEqual([
       "candidate 1",
       "candidate 2",
       "candidate 3",
@@ -115,7 +23,7 @@ describe("an election", () => {
   it("has one kind of packet in flight at a time", () => {
     const { elect, film } = watch();
     elect();
-    expect(film(2_500, ({ flying, roleOf }) => flying && `${roleOf("b")}: ${flying}`)).toEqual([
+    expect(film(3_500, ({ flying, roleOf }) => flying && `${roleOf("b")}: ${flying}`)).toEqual([
       "candidate: request-vote",
       "candidate: vote-granted",
       "leader: heartbeat",
@@ -126,26 +34,28 @@ describe("an election", () => {
   it("gives a packet its arrow when it leaves", () => {
     const { elect, film } = watch();
     elect();
-    const kinds = film(1_900, ({ scene }) =>
+    const kinds = film(2_950, ({ scene }) =>
       [...new Set(scene.arrows.map(({ kind }) => kind))].toSorted().join(),
     );
-    expect(kinds).toEqual(["request-vote", "request-vote,vote-granted", "heartbeat,vote-granted"]);
+    expect(kinds).toEqual(["request-vote", "vote-granted", "heartbeat"]);
   });
 
-  it("is told by the sentence as it is drawn, while the store has the winner at once", () => {
+  it("is told by header and sentence as it is drawn, while the store has the winner at once", () => {
     const { elect, film, drawn, page } = watch();
     elect();
     expect(leadersOf(page.store.getState().cluster)).toMatchObject([{ uuid: "b" }]);
-    expect(film(2_000, ({ roleOf }) => `${roleOf("b")}: ${drawn.sentence()}`)).toEqual([
-      "candidate: a went down. b is asking for votes, and needs 3.",
-      `leader: ${toldWin("b")} just now, after a went down.`,
+    expect(
+      film(3_000, ({ roleOf }) => `${roleOf("b")}: ${drawn.header().words} | ${drawn.sentence()}`),
+    ).toEqual([
+      "candidate: No leader for 1 s · b is asking for votes | a went down. b is asking for votes, and needs 3.",
+      `leader: b leads · 4 of 5 voters up · tolerates 1 more failure | ${toldWin("b")} with 4 of 5 votes, after a went down.`,
     ]);
   });
 
   it("spreads the winner's ring with the crown", () => {
     const { elect, film } = watch();
     elect();
-    const sweeps = film(2_500, ({ scene, roleOf }) => (scene.sweeps.length > 0 ? roleOf("b") : ""));
+    const sweeps = film(3_500, ({ scene, roleOf }) => (scene.sweeps.length > 0 ? roleOf("b") : ""));
     expect(sweeps).toEqual(["leader"]);
   });
 
@@ -153,7 +63,7 @@ describe("an election", () => {
     const { elect, look, pass, now } = watch();
     elect();
     const seen = new Set<string>();
-    for (const end = now() + 2_000; now() < end;) {
+    for (const end = now() + 3_000; now() < end;) {
       const { roleOf, votes, nextChangeAt } = look();
       seen.add(`${roleOf("b")} ${votes}`);
       pass(nextChangeAt - now());
@@ -161,10 +71,10 @@ describe("an election", () => {
     expect([...seen].slice(-3)).toEqual(["candidate 3", "candidate 4", "leader 4"]);
   });
 
-  it("lets the votes of 15 members land within 2 s", () => {
+  it("lets the votes of 15 members land within 3 s", () => {
     const { elect, film, look } = watch({ names: "abcdefghijklmno", gapMs: 0 });
     elect();
-    const seen = film(2_000, ({ roleOf, votes }) => `${roleOf("b")} ${votes}`);
+    const seen = film(3_000, ({ roleOf, votes }) => `${roleOf("b")} ${votes}`);
     expect(seen.slice(0, 4)).toEqual([1, 2, 3, 4].map((votes) => `candidate ${votes}`));
     expect(look().picture.held).toBeUndefined();
   });
@@ -174,7 +84,7 @@ describe("an election", () => {
     become("a", "inactive");
     become("b", "candidate");
     become("b", "leader");
-    expect(film(500, ({ roleOf }) => roleOf("b"))).toEqual(["candidate"]);
+    expect(film(1_500, ({ roleOf }) => roleOf("b"))).toEqual(["candidate"]);
     expect(film(500, ({ roleOf }) => roleOf("b")).at(-1)).toBe("leader");
   });
 
@@ -186,7 +96,7 @@ describe("an election", () => {
     call("b", "cd", "request-vote", "vote-granted");
     become("b", "leader");
     call("b", "e", "request-vote", "vote-refused");
-    expect(film(2_500, ({ flying, roleOf }) => flying && roleOf("b"))).toEqual(["candidate"]);
+    expect(film(3_500, ({ flying, roleOf }) => flying && roleOf("b"))).toEqual(["candidate"]);
   });
 
   it("lands a vote that is reported after the win last", () => {
@@ -199,7 +109,7 @@ describe("an election", () => {
     become("b", "leader");
     say("e", "b", "vote-granted");
 
-    const voters = film(2_000, ({ scene: { arrows, nodes } }) => {
+    const voters = film(3_000, ({ scene: { arrows, nodes } }) => {
       const replies = arrows.filter(({ isReply }) => isReply);
       return replies
         .map(({ from }) => nodes.name[from]!)
@@ -217,7 +127,7 @@ describe("an election", () => {
     film(1_200, () => "");
     become("b", "candidate");
     call("b", "cde", "request-vote", "vote-granted");
-    film(1_000, () => "");
+    film(2_000, () => "");
 
     const { arrows, nodes } = look().scene;
     const ofRival = arrows.filter(({ from }) => nodes.name[from] === "c");
@@ -232,7 +142,7 @@ describe("an election", () => {
     film(1_500, () => "");
     become("b", "candidate");
     call("b", "cde", "request-vote", "vote-granted");
-    film(400, () => "");
+    film(900, () => "");
 
     const { arrows, nodes } = look().scene;
     expect(arrows.map(({ from }) => nodes.name[from])).toEqual(["b", "b", "b"]);
@@ -245,15 +155,15 @@ describe("the true moment is drawn", () => {
     elect();
     film(300, () => "");
     become("b", "inactive");
-    expect(film(2_000, ({ roleOf }) => roleOf("b"))).toEqual(["inactive"]);
-    expect(film(2_000, ({ flying }) => flying)).toEqual([]);
+    expect(film(3_000, ({ roleOf }) => roleOf("b"))).toEqual(["inactive"]);
+    expect(film(3_000, ({ flying }) => flying)).toEqual([]);
   });
 
   it("but not if the election only brings the old leader's death to light", () => {
     const { elect, become, film } = watch();
     elect({ isDeathReported: false });
     become("a", "inactive");
-    expect(film(2_000, ({ roleOf }) => roleOf("b"))).toEqual(["candidate", "leader"]);
+    expect(film(3_000, ({ roleOf }) => roleOf("b"))).toEqual(["candidate", "leader"]);
   });
 
   it.each([
@@ -273,7 +183,7 @@ describe("the true moment is drawn", () => {
     elect();
     expect(look().roleOf("b")).toBe("candidate");
     drawn.staged.interrupt();
-    expect(film(2_000, ({ roleOf }) => roleOf("b"))).toEqual(["leader"]);
+    expect(film(3_000, ({ roleOf }) => roleOf("b"))).toEqual(["leader"]);
   });
 
   it("in a flood", () => {
@@ -311,7 +221,7 @@ describe("the past", () => {
 
   it.each([0.5, 1, 4])("gets the order in its own time, at a speed of %d", (speed) => {
     const { roleAfter } = play(speed);
-    expect([roleAfter(1_000 / speed), roleAfter(1_000 / speed)]).toEqual(["candidate", "leader"]);
+    expect([roleAfter(2_000 / speed), roleAfter(1_000 / speed)]).toEqual(["candidate", "leader"]);
   });
 
   it("is true while it is paused, and stays so when it goes on", () => {
@@ -360,7 +270,7 @@ describe("a write", () => {
   it("is told by its request at once, and by its answers when they have landed", () => {
     const { write, film, drawn } = watch();
     write();
-    expect(film(2_000, () => drawn.sentence())).toEqual([
+    expect(film(2_500, () => drawn.sentence())).toEqual([
       "b passed a write to a, the leader.",
       "b passed a write to a, the leader. It sent entries to four followers, and they answered.",
     ]);

@@ -11,15 +11,12 @@ function sentencesOf({ told }: typeof pfsd): readonly string[] {
   return told.map(({ text }) => text);
 }
 
-it("counts each candidate as it stands, and then tells why none has won", () => {
+it("tells why nobody wins, and then who has won and why", () => {
   const sentences = sentencesOf(pfsd);
-  const first = sentences.findIndex((text) => text.includes("asking"));
-  expect(sentences.slice(first, first + 5)).toEqual([
-    "host-1 went down. host-2 is asking for votes, and needs 3.",
-    "host-1 went down. host-2 and host-3 are asking for votes, and need 3.",
-    "host-1 went down. 3 nodes are asking for votes, and need 3.",
-    "host-1 went down. 4 nodes are asking for votes, and need 3.",
+  const first = sentences.findIndex((text) => text.includes("No winner"));
+  expect(sentences.slice(first, first + 2)).toEqual([
     "No winner yet. Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
+    `${toldWin("host-2")} with 4 of 5 votes: it asked first in term 3, after host-1 went down.`,
   ]);
 });
 
@@ -68,7 +65,7 @@ it("says without terms whose heartbeats stopped, who replaced it, and when it ca
   );
   expect(sentencesOf(plain)).toEqual(
     expect.arrayContaining([
-      `${toldWin("node-1")} …, after node-3 fell silent.`,
+      `${toldWin("node-1")} with 4 of 5 votes, after node-3 fell silent.`,
       "Two leaders: node-1, node-3. Only a leader of the newest term can commit.",
       "node-3 is back. node-1 leads.",
     ]),

@@ -34,7 +34,7 @@ it("draws a write's entry once its request has landed, and its commit after the 
   playhead.play();
 
   const drawing = new Drawing(store.getState().session!);
-  const stages = Array.from({ length: 100 }, () => {
+  const stages = Array.from({ length: 125 }, () => {
     playhead.publish(wall);
     wall += 20;
     const { session } = drawing.read(store.getState()).state;

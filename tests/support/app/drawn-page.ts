@@ -2,8 +2,9 @@
 import { stageSession } from "./staged-page.ts";
 import { createViewport } from "../../../src/viewer/app/graph/viewport.ts";
 import { lineWithCause } from "../../../src/workbench/app/incidents/alarms/use-explained-line.ts";
+import { chooseLine } from "../../../src/workbench/app/incidents/alarms/use-drawn-line.ts";
 import { drawnState } from "../../../src/workbench/app/store/drawing.ts";
-import type { AppStore } from "../../../src/workbench/app/store/index.ts";
+import type { AppState, AppStore } from "../../../src/workbench/app/store/index.ts";
 import { SentenceTeller } from "../../../src/workbench/app/summary/sentence-teller.ts";
 import { wordsOf } from "../../../src/workbench/app/summary/wordings.ts";
 import { connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
@@ -16,6 +17,18 @@ const SURROUNDINGS = {
   hovered: undefined,
 } as const;
 
+/** The header's words, as `useDrawnLine` chooses them. Only an alarm `isAhead` of the picture. */
+function readHeader(truth: AppState) {
+  const connection = connectionOf(truth, truth.session!.playheadTime());
+  const read = (state: AppState) => lineWithCause(state, state.session!.playheadTime(), connection);
+  const drawn = drawnState(truth);
+  const trueLine = read(truth);
+  const line = chooseLine(trueLine, drawn === truth ? undefined : read(drawn));
+
+  const isAhead = drawn !== truth && line === trueLine && line.isAlarm;
+  return { words: [line.headline, ...line.facts].join(" · "), isAhead };
+}
+
 /** Stages the session that is in the store now. */
 export function drawnPage(store: AppStore) {
   const view = { layout: createLayout(), viewport: createViewport(() => true) };
@@ -26,6 +39,7 @@ export function drawnPage(store: AppStore) {
     staged,
     frame: (more: Partial<Parameters<typeof staged.compose>[1]> = {}) =>
       staged.compose(store.getState(), { ...SURROUNDINGS, ...more }, Infinity),
+    header: () => readHeader(store.getState()),
     sentence: (): string => {
       const state = drawnState(store.getState());
       const now = state.session!.playheadTime();

@@ -1,26 +1,45 @@
 /** The judge of the drawn moment notices a picture that breaks its rules. */
 import { expect, it } from "vitest";
-import type { StagedFrame } from "../../../src/viewer/app/graph/staged-session.ts";
 import type { Cluster } from "../../../src/viewer/core/cluster/index.ts";
-import { judge } from "./judge.ts";
+import type { Stances } from "../../../src/viewer/core/picture/overlays/index.ts";
+import { type Screen, judge } from "./judge.ts";
 import { quickStream } from "./quick.ts";
 
-const STREAM = quickStream(1, false);
+/** The first stream whose members have terms and whose votes state their answer. */
+const STREAM = Array.from({ length: 20 }, (_, seed) => quickStream(seed, false)).find((stream) =>
+  ['"term"', "vote-granted", "vote-refused"].every((word) => JSON.stringify(stream).includes(word)),
+)!;
 
-/** The rules that are broken if each frame shows this cluster instead of its own. */
-function brokenWith(spoil: (frame: StagedFrame, truth: Cluster) => Cluster): readonly string[] {
-  const { mistakes } = judge(STREAM, (page) => {
-    const frame = page.frame();
-    const cluster = spoil(frame, page.staged.session.journal.observer.cluster);
-    return { ...frame, picture: { ...frame.picture, cluster } };
-  });
+type Picture = Screen["frame"]["picture"];
+
+/** The rules that are broken if each screen has these parts instead of its own. */
+function brokenBy(spoil: (screen: Screen, truth: Cluster) => Partial<Screen>): readonly string[] {
+  const { mistakes } = judge(STREAM, (screen, page) => ({
+    ...screen,
+    ...spoil(screen, page.staged.session.journal.observer.cluster),
+  }));
   return [...mistakes.keys()];
+}
+
+function brokenWith(spoil: (frame: Screen["frame"], truth: Cluster) => Cluster) {
+  return brokenBy(({ frame }, truth) => ({
+    frame: { ...frame, picture: { ...frame.picture, cluster: spoil(frame, truth) } },
+  }));
+}
+
+function brokenWithStances(spoil: (picture: Picture, stances: Stances) => Partial<Stances>) {
+  return brokenBy(({ frame }) => {
+    const { votes } = frame.picture;
+    const stances = { ...votes!.stances!, ...spoil(frame.picture, votes!.stances!) };
+    return { frame: { ...frame, picture: { ...frame.picture, votes: { ...votes!, stances } } } };
+  });
 }
 
 it("passes the page", { tags: "long" }, () => {
   const { read, mistakes } = judge(STREAM);
   expect([...mistakes]).toEqual([]);
   expect(read.crowns).toBeGreaterThan(0);
+  expect(read.voted).toBeGreaterThan(0);
 });
 
 it("notices a crown that doesn't wait", { tags: "long" }, () => {
@@ -31,7 +50,7 @@ it("notices a picture that stays behind", { tags: "long" }, () => {
   const drawn: { at: number; cluster: Cluster }[] = [];
   const broken = brokenWith(({ picture: { at, cluster } }) => {
     drawn.push({ at, cluster });
-    return (drawn.findLast((each) => each.at <= at - 1_000) ?? drawn[0]!).cluster;
+    return (drawn.findLast((each) => each.at <= at - 1_500) ?? drawn[0]!).cluster;
   });
   expect(broken).toContain("too late");
 });
@@ -42,4 +61,35 @@ it("notices a state that the cluster has never had", { tags: "long" }, () => {
     nodes: new Map([...cluster.nodes].slice(1)),
   }));
   expect(broken).toContain("never true");
+});
+
+it("notices a header that names the winner first", { tags: "long" }, () => {
+  const broken = brokenBy((_, { nodes }) => {
+    const leader = [...nodes.values()].find(({ role }) => role === "leader");
+    return { header: leader ? `${leader.uuid} leads` : "" };
+  });
+  expect(broken).toEqual(["header unlike the graph"]);
+});
+
+it("notices a sentence that lags behind the crown", { tags: "long" }, () => {
+  expect(brokenBy(() => ({ sentence: "No winner yet." }))).toEqual(["sentence unlike the graph"]);
+});
+
+it("notices a vote for the wrong member", { tags: "long" }, () => {
+  const broken = brokenWithStances((_, { votes }) => ({
+    votes: votes.map(({ voter, candidate }) => ({ voter: candidate, candidate: voter })),
+  }));
+  expect(broken).toEqual(["false vote"]);
+});
+
+it("notices a winner that was drawn as not elected", { tags: "long" }, () => {
+  const broken = brokenWithStances(({ cluster }) => ({ out: [...cluster.nodes.keys()] }));
+  expect(broken).toContain("elected after all");
+});
+
+it("notices a wrong first candidate, and a wrong count", { tags: "long" }, () => {
+  const broken = brokenBy(({ sentence }) => ({
+    sentence: sentence.replace("first in term ", "$&1").replace(/with \d+ of/, "with 99 of"),
+  }));
+  expect(broken.toSorted()).toEqual(["not the first", "wrong count"]);
 });

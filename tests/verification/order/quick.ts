@@ -42,6 +42,9 @@ class QuickCluster {
   /** Each reply is reported right after its request, as an exporter does that sees it arrive. */
   readonly #isPaired: boolean;
   readonly #granted: string;
+  readonly #hasPreVotes: boolean;
+  /** Votes state their terms, and a loser stays a candidate until the next win has been reported. */
+  readonly #statesTerms: boolean;
   #leader = "n1";
   #term = 1;
   #at = 0;
@@ -57,6 +60,9 @@ class QuickCluster {
     this.#hasReplies = random.below(5) > 0;
     this.#isPaired = random.below(2) === 0;
     this.#granted = random.oneOf(["vote-granted", "vote-granted", "request-vote-reply"]);
+
+    this.#hasPreVotes = random.below(4) === 0;
+    this.#statesTerms = this.#hasTerms && random.below(2) === 0;
 
     const size = random.oneOf([3, 5, 5, 7, 15]);
     for (let n = 1; n <= size; n += 1) this.#roles.set(`n${n}`, n === 1 ? "leader" : "follower");
@@ -98,7 +104,7 @@ class QuickCluster {
       this.#stand(loser);
       this.#call(loser, "request-vote", "vote-refused", old);
       this.#at += this.#random.oneOf([5, 300, 1_200]);
-      this.#set(loser, "follower");
+      if (!this.#statesTerms || this.#with("follower").length < 2) this.#set(loser, "follower");
     }
 
     this.#elect(this.#anyFollower(), old);
@@ -109,9 +115,15 @@ class QuickCluster {
   }
 
   #elect(winner: string, dead?: string): void {
+    if (this.#hasPreVotes) {
+      this.#set(winner, "pre-candidate");
+      this.#call(winner, "pre-vote", "pre-vote-reply", dead);
+    }
+
     this.#stand(winner);
     this.#call(winner, "request-vote", this.#granted, dead);
     this.#set(winner, "leader");
+    for (const loser of this.#with("candidate")) this.#set(loser, "follower");
     this.#leader = winner;
   }
 
@@ -121,7 +133,9 @@ class QuickCluster {
   }
 
   #call(caller: string, request: string, reply: string, dead?: string): void {
-    const others = this.#with("follower").filter((name) => name !== dead);
+    const others = [...this.#with("follower"), ...this.#with("candidate")].filter(
+      (name) => name !== dead && name !== caller,
+    );
     for (const name of others) {
       this.#send(caller, name, request);
       if (this.#hasReplies && this.#isPaired) this.#send(name, caller, reply);
@@ -145,7 +159,9 @@ class QuickCluster {
   }
 
   #send(source: string, target: string, details: string): void {
-    this.#add({ type: "event", source, target, details });
+    const hasTerm = this.#statesTerms && details.includes("vote");
+    const payload = hasTerm && { payload: { term: this.#term } };
+    this.#add({ type: "event", source, target, details, ...payload });
   }
 
   #add(message: Message): void {

@@ -1,4 +1,4 @@
-/** `npm run verify -- order`: checks that the live picture draws true states, and causes first. */
+/** `npm run verify -- order`: checks that the live picture draws true states and votes, causes first. */
 import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 import { runsIn } from "../laws/runs.ts";
@@ -59,16 +59,20 @@ export function main(args: readonly string[]): number {
   for (const [title, trials] of Object.entries(groups)) {
     let held = 0;
     let crowns = 0;
+    let voted = 0;
     for (const [name, stream] of trials) {
       const { read, mistakes } = judge(stream());
       for (const [rule, where] of mistakes) console.log(`${rule}: ${title}, ${name}, ${where}`);
       held += read.held;
       crowns += read.crowns;
+      voted += read.voted;
       failed += mistakes.size;
     }
 
     allCrowns += crowns;
-    console.log(`${trials.length} ${title}: ${held} frames that waited, ${crowns} crowns`);
+    console.log(
+      `${trials.length} ${title}: ${held} frames that waited, ${voted} with votes, ${crowns} crowns`,
+    );
   }
 
   console.log(`${failed} mistakes, from seed ${first}`);

@@ -8,8 +8,9 @@ import {
 import type { EventLog } from "../../../src/viewer/core/event-log/index.ts";
 import { electionKindOf } from "../../../src/viewer/core/protocol/index.ts";
 
-interface TrueState {
+export interface TrueState {
   readonly roles: string;
+  readonly nodes: ReadonlyMap<string, ClusterNode>;
   /** When it ceased to be true. */
   until: number;
 }
@@ -32,9 +33,9 @@ export function rolesOf({ nodes }: Pick<Cluster, "nodes">): string {
 }
 
 export class TrueStates {
-  readonly states: TrueState[] = [{ roles: "", until: Infinity }];
+  readonly states: TrueState[] = [{ roles: "", nodes: new Map(), until: Infinity }];
   readonly wins: Win[] = [];
-  /** When a member went down, or the connection did. */
+  /** When a member went down, the connection did, or a change came from a past. */
   readonly crashes: number[] = [];
   /** When something last happened that the picture may wait for. */
   stirredAt = -Infinity;
@@ -54,6 +55,7 @@ export class TrueStates {
         this.#votes.get(event.target)?.push({ seq, at });
       }
       if (note?.type === "connection" && note.state !== "open") this.crashes.push(at);
+      if (note?.type === "change" && note.change.isPast) this.crashes.push(at);
       if (note?.type === "change") this.#change(at, note.change.before, note.change.after);
     }
   }
@@ -69,7 +71,7 @@ export class TrueStates {
     const last = this.states.at(-1)!;
     if (roles !== last.roles) {
       last.until = at;
-      this.states.push({ roles, until: Infinity });
+      this.states.push({ roles, nodes: new Map(this.#nodes), until: Infinity });
     }
 
     if (before === undefined || after === undefined) return;

@@ -17,6 +17,8 @@ export interface Moment {
   readonly replaced?: readonly string[];
   readonly canCommit: boolean;
   readonly candidates: readonly string[];
+  /** There has been a cut, and all members that run reach each other again, if only through others. */
+  readonly isHealed?: boolean;
   /** Known only of written streams. */
   readonly answers?: {
     /** The voters that owe a candidate an answer to its last request, or owed one and said nothing since. */
@@ -102,9 +104,12 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
       !canCommit && voterCounts.includes(Number(voters)),
   },
   asking: {
-    words: about("(?:is|are) asking for votes"),
+    words: about(
+      "(?:(?:is|are) (?:asking for votes|trying to be elected|not elected)|asked first)",
+    ),
     holds: ({ candidates }, words) => areIn(candidates, words),
   },
+  healed: { words: /The cut has healed/g, holds: ({ isHealed = false }) => isHealed },
   "voting again": { words: /vote again/g, holds: ({ candidates }) => candidates.length > 0 },
   "no answer": {
     words: new RegExp(`No answer came in time from ${WHO}`, "g"),

@@ -20,6 +20,7 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
     : {};
   const { truth, delayMs, viewers } = play(drawLecture(seed, plan));
   const everAway = new Set<string>();
+  let wasCut = false;
 
   const moments = truth.moments.map((moment, index): Moment => {
     const { at, voters, running, claimants, lingering = [] } = moment;
@@ -28,8 +29,12 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
     );
     for (const name of away) everAway.add(name);
 
+    const isWhole = isConnected(moment);
+    wasCut ||= !isWhole;
+
     return {
       at,
+      isHealed: wasCut && isWhole,
       members: membersAt(at, truth),
       voterCounts: [voters.length, ...(moment.voterCounts?.values() ?? [])],
       running,
@@ -45,6 +50,15 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
   });
 
   return { stream: viewers[0]!.stream, moments, delayMs };
+}
+
+function isConnected(moment: TrueMoment): boolean {
+  const running = moment.running.filter((name) => moment.voters.includes(name));
+  const reached = new Set(running.slice(0, 1));
+  for (const name of reached) {
+    for (const other of running) if (isLinked(moment, name, other)) reached.add(other);
+  }
+  return reached.size === running.length;
 }
 
 /**

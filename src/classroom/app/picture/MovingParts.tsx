@@ -7,6 +7,8 @@ import { type MouseEvent, useLayoutEffect, useRef } from "react";
 import { type Instant, type Point, clamp, distance } from "../../../viewer/core/base/index.ts";
 import {
   cssColor,
+  GRANTED_VOTE,
+  REFUSED_VOTE,
   kindStyle,
   packetPath,
   timerRing,
@@ -36,7 +38,7 @@ interface MovingPartsProps extends RingProps {
  * The route of each message in flight: from the sender's edge to the receiver's, or to the cross in
  * front of a crashed receiver.
  */
-function flightsOf({ state, layout }: MovingPartsProps) {
+function flightsOf({ state, layout, hasVotes }: MovingPartsProps) {
   const indexOf = new Map(state.nodes.map(({ uuid }, index) => [uuid, index]));
   return state.inFlight.flatMap((message) => {
     const from = indexOf.get(message.from) ?? -1;
@@ -52,7 +54,10 @@ function flightsOf({ state, layout }: MovingPartsProps) {
       ? wayToCrashed(servers, layout)
       : [pointBetween(start, end, share), pointBetween(end, start, share)];
 
-    return [{ message, servers, isLost, start: way[0], end: way[1] }];
+    const isShown = hasVotes === true && "granted" in message.body;
+    const look = isShown ? (message.body.granted ? GRANTED_VOTE : REFUSED_VOTE) : message.kind;
+
+    return [{ message, look, servers, isLost, start: way[0], end: way[1] }];
   });
 }
 
@@ -84,14 +89,14 @@ function Heading({ kind, start, end }: { kind: string; start: Point; end: Point 
 
 export function MessagePaths(props: MovingPartsProps) {
   const { layout } = props;
-  return flightsOf(props).map(({ message: { id, kind }, servers, isLost, start, end }) =>
+  return flightsOf(props).map(({ message: { id }, look, servers, isLost, start, end }) =>
     isLost ? (
       <LostMessage key={id} line={[start, end]} layout={layout} />
     ) : (
       <path
         key={id}
-        fill={kindColor(kind)}
-        d={arrowBetween(servers, layout, kindStyle(kind).hollow)}
+        fill={kindColor(look)}
+        d={arrowBetween(servers, layout, kindStyle(look).hollow)}
       />
     ),
   );
@@ -183,7 +188,7 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
       style={style}
       onPointerDown={(event) => onMessage?.(id, event)}
     >
-      {at !== undefined && <Heading {...{ kind, start, end }} />}
+      {at !== undefined && <Heading kind={props.look} start={start} end={end} />}
       {props.hasVotes === true && "granted" in body ? (
         <VoteMark vote={body.granted ? "granted" : "refused"} />
       ) : (

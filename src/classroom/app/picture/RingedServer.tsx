@@ -19,7 +19,7 @@ export function RingedServer(
 ) {
   const { x, y, status, votes } = props;
   const ring = voteRing(props.radius);
-  const count = ringCount(ring, votes);
+  const [count] = ringCount(ring, votes);
 
   const fill = cssColor({
     light: inkOn(status, PALETTES.light),

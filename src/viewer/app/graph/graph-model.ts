@@ -1,7 +1,6 @@
 /** All that the graph knows of the page around it, and what it offers to that page. */
 import type { Instant, NodePosition } from "../../core/base/index.ts";
 import type { Layout, NodePair } from "../../core/picture/layout/index.ts";
-import type { DrawnMoment } from "../../core/picture/order/index.ts";
 import type { Scene, Shown } from "../../core/picture/scene/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import type { EventLog } from "../../core/event-log/index.ts";
@@ -20,8 +19,8 @@ export interface GraphModel {
 
   /** The page may bring its state up to date now, without asking for another frame. */
   beginFrame?(): void;
-  /** A frame is painted. `held` is the moment that it shows, unless that is the true one. */
-  endFrame?(held: DrawnMoment | undefined): void;
+  /** A frame is painted, and shows this. It is undefined if there was nothing to paint. */
+  endFrame?(shown: Shown | undefined): void;
   /** Nobody has seen the graph for a while, so its next frame must show the true moment. */
   interrupt?(): void;
   /** When something on top of the cluster next changes by itself. */

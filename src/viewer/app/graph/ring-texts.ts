@@ -1,9 +1,12 @@
-/** Words what the rings of votes show, for screen readers. */
+/** Words what the rings and the discs show of votes, for screen readers. */
 import type { Scene, SceneRing } from "../../core/picture/scene/index.ts";
 import { majorityOf } from "../../core/cluster/index.ts";
 
-export function ringTextsOf({ rings, nodes }: Scene): string {
-  return [...rings].map(([node, ring]) => `${nodes.name[node]}: ${ringText(ring)}.`).join(" ");
+export function ringTextsOf({ rings, votes, nodes }: Scene): string {
+  return [
+    ...[...rings].map(([node, ring]) => `${nodes.name[node]}: ${ringText(ring)}.`),
+    ...[...votes].map(([node, { text }]) => `${nodes.name[node]} ${text}.`),
+  ].join(" ");
 }
 
 function ringText({ text, votes: { refused, voters } }: SceneRing): string {

@@ -185,7 +185,7 @@ class CanvasStage implements Stage {
     const instantInView = { at, isLive: isLive(session), timers: frame.picture.timers };
     const isRough = this.#canvas.draw(frame, instantInView, this.#environment);
     this.#publishScene(frame.scene);
-    model.endFrame?.(frame.picture.held);
+    model.endFrame?.(frame.picture);
     this.#placeTip(frame);
     this.#wasSettling = frame.isSettling;
 

@@ -1,6 +1,13 @@
 export { type Duration, type Instant, START, duration, instant, later, since } from "./instant.ts";
 export { type Result, assert, fail, ok, requireValue } from "./result.ts";
-export { type JsonObject, type JsonRewrite, isObject, parseJson, rewriteJson } from "./json.ts";
+export {
+  type JsonObject,
+  type JsonRewrite,
+  isObject,
+  keptIfSame,
+  parseJson,
+  rewriteJson,
+} from "./json.ts";
 export { hashOf, nextRandom, randomFrom } from "./random.ts";
 export { backoffDelay } from "./backoff.ts";
 export { type NodePosition, type Point, type Size, clamp, distance } from "./geometry.ts";

@@ -6,6 +6,11 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
+/** Returns `before` if `now` has the same content, so that a change shows in the identity. */
+export function keptIfSame<Value>(before: Value, now: Value): Value {
+  return JSON.stringify(now) === JSON.stringify(before) ? before : now;
+}
+
 /** Parses JSON. Returns undefined if the text is not JSON. */
 export function parseJson(text: string): unknown {
   try {

@@ -69,7 +69,7 @@ export function createGraphModel(deps: ModelDeps): GraphModel {
         isPublishing = false;
       }
     },
-    endFrame: (held) => actions.publishDrawn(held),
+    endFrame: (shown) => actions.publishDrawn(shown?.held, shown?.split),
     interrupt: () => picture?.interrupt(),
     nextChangeAt: () => nextSplitAt(store.getState()),
     theme: () => store.getState().theme,

@@ -24,7 +24,9 @@ import { useIsProjected } from "../ui/projector.ts";
 const LiveLinkDialog = lazyPart(async () => (await import("../share/LiveLink.tsx")).LiveLinkDialog);
 
 export function Header(props: {
+  /** The status line of the drawn moment, and that of the true one. */
   line: StatusLine;
+  trueLine: StatusLine;
   stage: StageControls | undefined;
   /** Extra controls, shown after the status. */
   tools: ReactNode;
@@ -66,7 +68,7 @@ export function Header(props: {
         <span translate="no">{pageText.name}</span>
       </h1>
       {!stageOnly && <HostField line={props.line} onSource={props.onSource} />}
-      <Status line={props.line} isAlone={stageOnly} />
+      <Status line={props.line} trueLine={props.trueLine} isAlone={stageOnly} />
       {props.tools}
       {isPrinted && !stageOnly && <OwnRaftButton />}
       {stageOnly ? (

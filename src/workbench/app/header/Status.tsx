@@ -12,7 +12,8 @@ import { type StatusLine, connectionOf } from "../ui/status/index.ts";
 const LONG_HEADLINE = 40;
 
 /** Shows the cluster's status. With `isAlone` no summary is below it, so it adds the reason. */
-export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }) {
+export function Status(props: { line: StatusLine; trueLine: StatusLine; isAlone: boolean }) {
+  const { line, trueLine, isAlone } = props;
   const actions = useActions();
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const replayed = useAppStore((state) => nameReplayedMoment(state, line));
@@ -35,7 +36,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
           <WholeNames text={isNow ? `${statusLineText.health.now}${headline}` : headline} />
         </bdi>{" "}
         {!replayed && (isAlone ? <StatusSentence line={line} /> : <Facts line={line} />)}
-        <Announcements line={line} />
+        <Announcements line={trueLine} />
       </div>
       {isAlone && retry !== "" && (
         <Button className="button status-button" onClick={() => actions.retry()}>

@@ -51,10 +51,10 @@ function picture(first = "leader", problems: readonly Problem[] = []) {
 
 const count = (text: string, part: string): number => text.split(part).length - 1;
 
-test("a picture has the links that no arrow replaces", () => {
+test("a demo's picture has the links that no arrow replaces", () => {
   const fixture = createPictureFixture(["a", "b", "c"]);
   fixture.send(0, "a", "b");
-  const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(10));
+  const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(10, { isDemo: true }));
   expect(sceneSvg(scene, "", "").match(/class="link"/g)).toHaveLength(2);
 });
 

@@ -10,7 +10,12 @@ import {
   paintStatusIcon,
   paintVoteMark,
 } from "../../../viewer/core/picture/pen/symbols.ts";
-import { PALETTES, RING_SIGN, type ThemeName } from "../../../viewer/core/picture/theme/index.ts";
+import {
+  COPY_SIGN,
+  PALETTES,
+  RING_SIGN,
+  type ThemeName,
+} from "../../../viewer/core/picture/theme/index.ts";
 import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
 import { textWidth } from "../../../viewer/core/picture/scene/index.ts";
 import { type LegendEntry, SIGNS } from "../graph/legend/legend-entries.ts";
@@ -142,7 +147,8 @@ function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeNa
   } else if (entry.type === "current") {
     pen.group(at, () => paintEye(pen, 32, ink));
   } else if (entry.type === "ring") {
-    pen.group({ ...at, scale: 0.7 }, () => paintRing(pen, RING_SIGN, entry.isOfEntry, theme));
+    const parts = entry.isOfEntry ? COPY_SIGN : RING_SIGN;
+    pen.group({ ...at, scale: 0.7 }, () => paintRing(pen, parts, entry.isOfEntry, theme));
   } else if (entry.type === "kind") {
     paintKindSymbol(pen, entry.kind, { ...at, size: 5, width: 1.5 }, theme);
   } else if (entry.type === "sign") {

@@ -19,8 +19,9 @@ import type { ReportedProblem } from "../../../viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import { confirmedTime, lastConfirmation } from "./confirmation.ts";
 import { isPictureStale } from "./connection-phase.ts";
+import { lastingProblems } from "./healed-cut.ts";
 import { instantFormat } from "./instant-format.ts";
-import { ongoingDoubt, ongoingProblems, sessionProblems } from "./problems.ts";
+import { ongoingDoubt, sessionProblems } from "./problems.ts";
 import { type Session, problemsTime } from "./session.ts";
 import { sessionHistory } from "./shared-history.ts";
 import { splitInView } from "./split-in-view.ts";
@@ -28,7 +29,7 @@ import { splitInView } from "./split-in-view.ts";
 /** The situation at `now`, or the last known one if no message confirms it any more. */
 export function situationInView(state: AppState, now: Instant): Situation {
   const { session, usualPause } = state;
-  const ongoing = ongoingProblems(state, now);
+  const ongoing = lastingProblems(state, now);
   const cluster = withGroupsStatus(state, ongoing, now);
   const grace = silenceLimits(usualPause).quiet;
 

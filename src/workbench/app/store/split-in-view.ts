@@ -2,18 +2,19 @@
  * Finds the network partition (split) at the instant in view. The result is cached, so that the
  * graph, the summary and saved images all show the same one.
  */
-import { type Instant, instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant, keptIfSame, memoizeWeak } from "../../../viewer/core/base/index.ts";
 import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
 import { type Cluster, hasSameStatus, isCutOff } from "../../../viewer/core/cluster/index.ts";
 import {
   canSplit,
+  countSidesApart,
   cutNetworkOf,
   freshCutAt,
   splitAmong,
   splitAt,
 } from "../../core/stream/splits/index.ts";
 import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
+import { LATE_REPORT_MS, type Problem } from "../../../viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import { cutsInSlowMotion } from "./replay-cuts.ts";
 import { type Session, problemsTime } from "./session.ts";
@@ -51,18 +52,40 @@ export function splitInView(state: AppState): Split | undefined {
     last &&
     last.problems === problems &&
     last.cluster.cuts === cluster.cuts &&
-    hasSameStatuses(last.cluster, cluster)
+    hasSameStatuses(last.cluster, cluster) &&
+    !isCrossed(last.drawn, state, last.at, at)
   ) {
     const isRecent = session.isPaused?.() !== true && at > last.at && at < last.at + READ_MS;
     if (isRecent || (at === last.at && eventLog.next === last.next)) return last.split;
   }
 
+  const unlessCrossed = (found: Split | undefined): Split | undefined =>
+    isCrossed(found, state, at, at) ? undefined : found;
   const found = splitAmong(problems ?? [], cluster) ?? splitAt(eventLog, cluster, at);
-  const split = keptIfSame(last?.split, found);
-  const drawn = split ?? keptIfSame(last?.drawn, freshCutAt(eventLog, cluster, at));
+  const split = keptIfSame(last?.split, unlessCrossed(found));
+  const drawn = split ?? keptIfSame(last?.drawn, unlessCrossed(freshCutAt(eventLog, cluster, at)));
   cache.last = { split, drawn, cluster, problems, at, next: eventLog.next };
 
   return split;
+}
+
+/** Whether a message has got across the split since then, or does so in the picture of `at`. */
+function isCrossed(split: Split | undefined, state: AppState, since: number, at: Instant): boolean {
+  const { session, cluster } = state;
+  if (split === undefined || session === undefined || cluster.cuts !== undefined) return false;
+
+  // Messages that were on their way may arrive just after a cut.
+  const time = {
+    since: Math.max(since, split.since + LATE_REPORT_MS),
+    until: flownUntil(state, at),
+  };
+  const sides = split.sides.map(({ members }) => members);
+  return countSidesApart(session.fullEventLog, cluster, sides, time) < sides.length;
+}
+
+/** The last instant whose packets may fly in the picture of `at`: not all wait for a held moment. */
+export function flownUntil({ drawn }: AppState, at: Instant): Instant {
+  return drawn?.at === at ? instant(drawn.until) : at;
 }
 
 /**
@@ -92,10 +115,6 @@ export function drawnCutLinks({
   if (session === undefined || !canSplit(cluster)) return undefined;
   if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.links;
   return cluster.cuts && singleCutsOf(cluster.cuts, cluster);
-}
-
-function keptIfSame(before: Split | undefined, now: Split | undefined): Split | undefined {
-  return JSON.stringify(now) === JSON.stringify(before) ? before : now;
 }
 
 /** When `splitInView` may have another answer, even if nothing more arrives. */

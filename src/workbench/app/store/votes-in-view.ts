@@ -1,5 +1,5 @@
 /** Counts the votes at the instant in view, once for the graph, the summary and saved images. */
-import { instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
 import {
   LiveVoteCounter,
   type LiveVotes,
@@ -10,16 +10,33 @@ import {
 import { CIRCLE_LIMIT } from "../../../viewer/core/picture/layout/index.ts";
 import type { EventLog } from "../../../viewer/core/event-log/index.ts";
 import type { AppState } from "./app-store.ts";
+import { castVotesOf } from "./cast-votes.ts";
+import type { Session } from "./session.ts";
 
 const counterOf = memoizeWeak((eventLog: EventLog) => new LiveVoteCounter(eventLog));
 
 export function votesInView(state: AppState): LiveVotes {
-  const { session, cluster } = state;
+  const { session, cluster, drawn } = state;
   if (session === undefined || !isCounted(state)) return NO_VOTES;
 
-  // A drawn moment may end among the votes of one instant, and is then dated just before it.
-  const at = instant(Math.max(session.playheadTime(), session.eventLog.lastAt));
-  return counterOf(session.eventLog).at(cluster, at);
+  const { eventLog, fullEventLog } = session;
+  const cast = drawn ? castVotesOf(drawn, fullEventLog) : [];
+  const sent = cast.filter(({ record }) => record >= eventLog.next);
+  return counterOf(eventLog).at(cluster, newestTime(session, session.playheadTime()), sent);
+}
+
+/**
+ * The instant up to which the picture may show roles and votes. A drawn moment may end among the
+ * messages of one instant, and is then dated just before it.
+ */
+export function newestTime({ eventLog }: Session, now: Instant): Instant {
+  return instant(Math.max(now, eventLog.lastAt));
+}
+
+/** The term in which this member is known to have asked first, if it stands in it or has just won. */
+export function findFirstTerm(state: AppState, uuid: string): number | undefined {
+  const isFirst = votesInView(state).first.includes(uuid);
+  return isFirst ? state.cluster.nodes.get(uuid)?.raft?.term : undefined;
 }
 
 /** Why the rounds of voting in this scope have failed. */

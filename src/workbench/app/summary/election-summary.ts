@@ -17,6 +17,8 @@ import { FRESH_MS } from "./reading-time.ts";
 import { isFromLogs } from "../../../viewer/core/cluster/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
 import { longWin } from "../../core/history/detect/incidents/index.ts";
+import { findFirstTerm } from "../store/votes-in-view.ts";
+import { describeMajority } from "./win-summary.ts";
 import { lossText } from "../store/loss.text.ts";
 
 const MINUTE_MS = 60_000;
@@ -39,8 +41,12 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
 
   const { winner, at, wasElected, stillClaimed, lost } = election;
   const nameOf = memberNames(session, cluster);
-  const when = describeWhen(state, election, now);
-  const lead = longWin({ winner: nameOf(winner), shownBy: wasElected ? undefined : "sight" });
+  const majority = election.isHeardLate ? "" : describeMajority(state, winner);
+  const when = describeHow(state, election, now, majority);
+  const lead = longWin({
+    winner: nameOf(winner),
+    shownBy: wasElected || majority ? undefined : "sight",
+  });
   const told = { lead, at, election };
   if (election.isHeardLate) return { ...told, rest: `${when} ${text.orEarlier}.` };
 
@@ -81,6 +87,22 @@ export function isOldNews(state: AppState, told: ElectionSentence, now: Instant)
     hasProblemEnded(session, told.at + FRESH_MS, now) ||
     findReturnedMembers(state, told.at + FRESH_MS, now).length > 0
   );
+}
+
+/** Says with how many votes it was won, and that the winner asked first, while the graph shows that. */
+function describeHow(
+  state: AppState,
+  election: LastElection,
+  now: Instant,
+  majority: string,
+): string {
+  const { winner, lost } = election;
+  const when = describeWhen(state, election, now);
+  if (majority === "") return when;
+
+  const term = lost?.transferredTo === winner ? undefined : findFirstTerm(state, winner);
+  const how = when === text.justNow ? majority : `${when} ${majority}`;
+  return term === undefined ? how : `${how}: ${text.askedFirst("it", term)}`;
 }
 
 /** Says when the election was. It counts no seconds, so that the sentence stands still to be read. */

@@ -60,7 +60,7 @@ it("adds why a challenger fails to the news of a member that is down", () => {
     all.pass(3_000);
   }
 
-  expect(read(all)).toBe("e is down. b is asking for votes. a, c and d refused to vote for b.");
+  expect(read(all)).toBe("e is down. b is trying to be elected. a, c and d refused to vote for b.");
 });
 
 it("tells a snapshot before an alarm", () => {

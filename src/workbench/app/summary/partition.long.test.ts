@@ -63,7 +63,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
   ]);
 
   const twoLeaders = between("14:19.5", "14:37").map((text) =>
-    text.replace(/just now|under a minute ago/, "…"),
+    text.replace(/with 3 of 5 votes: it asked first in term 5|just now|under a minute ago/, "…"),
   );
 
   expect([...new Set(twoLeaders)]).toEqual(
@@ -79,7 +79,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
 
 it.each([1, 2, 5])("shows one cut link as one, from host-%i", (first) => {
   expect(watch("one-link", first).between("17:19", "17:54")).toEqual([
-    `degraded | host-5 leads | host-1 is not answering the leader. host-1 is asking for votes. ${REFUSED} | 1 links`,
+    `degraded | host-5 leads | host-1 is not answering the leader. host-1 is trying to be elected. ${REFUSED} | 1 links`,
   ]);
 });
 
@@ -99,7 +99,12 @@ it("says that both leaders took writes, and after the repair that one was lost",
   const { between } = watch("partition-a", 3);
   expect(between("14:00", "14:20").join()).not.toMatch(/Both leaders|has committed|was lost/);
   expect(between("14:23", "14:37")).toEqual([expect.stringContaining(RIVALS)]);
-  expect(between("14:45", "15:00")).toEqual([
+  expect(between("14:39", "14:40")).toEqual([
+    expect.stringContaining(
+      "The cut has healed. host-1 and host-5 are in reach of the others again.",
+    ),
+  ]);
+  expect(between("14:47", "15:00")).toEqual([
     expect.stringContaining("Writes were lost: entries 47 and 48 of term 3 were never committed"),
   ]);
 });

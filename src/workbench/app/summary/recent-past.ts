@@ -18,6 +18,7 @@ import { isGapPassing } from "../incidents/cards/incident-cards.ts";
 import { lostWriteCards } from "../incidents/cards/lost-write-cards.ts";
 import { sessionElections } from "../slow-motion/index.ts";
 import { type AppState, type Session, confirmedTime, sessionHistory } from "../store/index.ts";
+import { newestTime } from "../store/votes-in-view.ts";
 import { incidentAt } from "../ui/session-history.ts";
 import { SHORTEST_READING_MS } from "./reading-time.ts";
 
@@ -47,7 +48,7 @@ export function findLastElection(state: AppState, now: Instant): LastElection | 
   if (session === undefined) return undefined;
 
   const leaders = leadersOf(cluster).map(({ uuid }) => uuid);
-  const last = findLastWin(session, leaders, now);
+  const last = findLastWin(session, leaders, newestTime(session, now));
   if (last === undefined || !leaders.includes(last.winner)) return undefined;
   if (sessionHistory(session).silences.before(last.at) === undefined) return last;
 

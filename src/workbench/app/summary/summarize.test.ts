@@ -37,7 +37,7 @@ it.each([
     "45:16",
     "No winner yet. Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
   ],
-  [2, "45:22", `${toldWin("host-1")} just now, after host-4 stopped answering.`],
+  [2, "45:22", `${toldWin("host-1")} with 4 of 5 votes, after host-4 stopped answering.`],
   [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
   // These two did not see the election, which was earlier.
   [4, "45:30", pattern`^${winSource("host-1", { shownBy: "sight" })} at [\d:.]+ or earlier\.$`],

@@ -35,7 +35,7 @@ it("doesn't change with the ballots, however slow they are, and tells the win at
   change("update", "b", "leader");
   pass(100);
   expect(aboutVotes()).toEqual([ASKING]);
-  expect(sentence()).toBe(`${toldWin("b")} …, after a went down.`);
+  expect(sentence()).toBe(`${toldWin("b")} with 3 of 5 votes, after a went down.`);
 });
 
 it("leaves time to read who stands, and then gives one reason for all split rounds", () => {

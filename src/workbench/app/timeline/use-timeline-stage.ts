@@ -7,6 +7,7 @@ import {
   type TimelineStage,
   mountTimeline,
 } from "./canvas/index.ts";
+import { drawnState } from "../store/drawing.ts";
 import type { Session } from "../store/index.ts";
 import {
   useActions,
@@ -129,12 +130,16 @@ function useFollow(stage: TimelineStage | undefined): void {
   useEffect(() => stage?.setPlayhead(playheadTime), [stage, playheadTime]);
   useEffect(() => stage?.setVersion(version), [stage, version]);
 
-  // Redraw at once when an outage begins or ends, so that the band never lags behind the header.
+  // Redraw at once when an outage begins or ends, or the drawn moment passes that, so that the band
+  // never lags behind the header.
   const { store } = usePage();
+  const leaderlessSince = useRef<Instant>(undefined);
   useEffect(
     () =>
-      store.subscribe(({ cluster }, before) => {
-        if (cluster.leaderlessSince !== before.cluster.leaderlessSince) stage?.redraw();
+      store.subscribe((state) => {
+        const since = drawnState(state).cluster.leaderlessSince;
+        if (since !== leaderlessSince.current) stage?.redraw();
+        leaderlessSince.current = since;
       }),
     [store, stage],
   );

@@ -25,7 +25,7 @@ export function lineWithShortNames(
   return buildStatusLine({ ...state, cluster: withShortNames(state.cluster) }, now, connection);
 }
 
-function isSameLine(a: StatusLine, b: StatusLine): boolean {
+export function isSameLine(a: StatusLine | undefined, b: StatusLine | undefined): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 

@@ -1,4 +1,5 @@
 /** Builds the arrows of one step of slow motion, and places their labels. */
+import { electionKindOf } from "../../protocol/index.ts";
 import type { ShownStep, StepMessage } from "../overlays/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import { VOTE_MARKS } from "../theme/index.ts";
@@ -33,7 +34,10 @@ export function stepArrows({ requests, messages }: ShownStep, places: MemberPlac
     const width = isNew && !isLost ? bold : thin;
     const curve = places.curveBetween(from, to);
     const state = isLost ? "lost" : "used";
-    arrows.set(`${from} ${to}`, { from, to, curve, kind, width, isReply, state, message, isNew });
+    // Other replies borrow a vote's marks, but keep their colour.
+    const vote = electionKindOf(kind) === "reply" ? message.vote : undefined;
+    const look = { kind, width, isReply, state, vote } as const;
+    arrows.set(`${from} ${to}`, { from, to, curve, ...look, message, isNew });
   }
 
   return [...arrows.values()];

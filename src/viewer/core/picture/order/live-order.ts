@@ -1,7 +1,7 @@
 /**
  * Draws cause before effect. An election or a write takes milliseconds, but its packets fly long
  * enough to be seen. So the picture shows a *drawn moment* that waits for them: the event log up to
- * a position, which is always a state that the cluster has had, and at most 2 s old.
+ * a position, which is always a state that the cluster has had, and at most 3 s old.
  */
 import { type Instant, clamp, instant } from "../../base/index.ts";
 import { type ClusterChange, silentSince } from "../../cluster/index.ts";
@@ -129,11 +129,23 @@ export class LiveOrder implements Plans {
       return;
     }
 
+    if (after?.role === "leader" && before?.role === "candidate")
+      this.#hurryTo(after.uuid, seq, at);
     if (after?.role === "candidate") this.#stoodAt = at;
     if (before && after) this.#elections.addChange(seq, at, before, after);
 
     const { heldUntil } = this.#schedule;
     if (heldUntil > at) this.#schedule.plan(seq, { shownAt: heldUntil });
+  }
+
+  /** Skips what is left of failed rounds, if they would take the time of the winner's campaign. */
+  #hurryTo(winner: string, won: number, at: number): void {
+    const stood = this.#elections.findDelayedCandidacy(winner, at);
+    if (stood === undefined || stood < this.#eventLog.first) return;
+
+    this.#schedule.cancelSteps(at);
+    this.#jump(at);
+    for (let seq = stood; seq < won; seq += 1) this.#read(seq);
   }
 
   /**

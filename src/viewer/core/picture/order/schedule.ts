@@ -6,7 +6,7 @@ import { type Instant, instant } from "../../base/index.ts";
 import type { RecordPlan } from "../arrows/index.ts";
 
 /** Nothing is drawn later than this after it happened. */
-export const MOST_BEHIND_MS = 2_000;
+export const MOST_BEHIND_MS = 3_000;
 /** The time between two things that are to be seen one after the other. */
 export const BEAT_MS = 150;
 /** Less than the difference between any two instants. */
@@ -15,13 +15,23 @@ const MOMENT_MS = 0.0005;
 const KEPT_MS = 10_000;
 
 /** A state that the cluster has had: the event log up to a position. */
-export interface DrawnMoment {
+interface Hold {
   /** The sequence number of the first record that is not drawn yet. */
   readonly next: number;
   /** The true instant of that state. */
   readonly at: Instant;
   /** When the picture moves on. */
   readonly until: number;
+}
+
+export interface DrawnMoment extends Hold {
+  /**
+   * The answers whose senders have acted in the picture, by sequence number. An answer counts for
+   * its receiver only once it has landed, but its sender has voted, or stored the entries, before.
+   */
+  readonly answers: readonly number[];
+  /** The member whose campaign is drawn, and whose crown follows. */
+  readonly winner: string | undefined;
 }
 
 /**
@@ -36,7 +46,13 @@ export class Schedule {
   /** Grows when plans are given up. */
   jumps = 0;
   /** The moments that are yet to be drawn, in order. */
-  #holds: DrawnMoment[] = [];
+  #holds: Hold[] = [];
+  /** The answers among them, each with the time from which its sender has acted. */
+  #answers: { readonly seq: number; readonly from: number }[] = [];
+  /** The wins among them, each with the positions of its candidacy and its crown. */
+  #wins: { readonly winner: string; readonly stood: number; readonly won: number }[] = [];
+  /** The last moment that was returned, and the hold that it shows. */
+  #last: { readonly hold: Hold; readonly moment: DrawnMoment } | undefined;
   /** By sequence number, in order. */
   readonly #plans = new Map<number, RecordPlan>();
 
@@ -61,16 +77,25 @@ export class Schedule {
 
   /**
    * Like `flyStep`, for an answer, which counts only once it has landed. So it lands after all that
-   * is held, and a beat later if it is to be seen `isApart` from the answer before.
+   * is held, and up to `apartMs` later, to be seen apart from the answer before.
    */
-  flyAnswer(seq: number, at: number, readyAt: number, flightMs: number, isApart: boolean): number {
+  flyAnswer(seq: number, at: number, readyAt: number, flightMs: number, apartMs: number): number {
     const { heldUntil } = this;
-    const apartMs = isApart ? fitStep(at, heldUntil, BEAT_MS, 1 / 5) : 0;
-    const landsAt = Math.max(readyAt + flightMs, heldUntil + apartMs);
+    const landsAt = Math.max(readyAt + flightMs, heldUntil + fitStep(at, heldUntil, apartMs));
 
     this.flyStep(seq, landsAt - flightMs, flightMs);
     this.holdBefore(seq, at, landsAt);
     return landsAt;
+  }
+
+  /** Shows from then on what this answer says of its sender. */
+  showSender(seq: number, from: number): void {
+    this.#answers.push({ seq, from });
+  }
+
+  /** Notes that the records from `stood` up to `won` are a campaign that wins. */
+  showWin(winner: string, stood: number, won: number): void {
+    this.#wins.push({ winner, stood, won });
   }
 
   /** Keeps the record, and all that follows it, out of the picture until then. */
@@ -92,16 +117,45 @@ export class Schedule {
       this.#plans.delete(seq);
     }
 
-    return this.#holds[0];
+    const [hold] = this.#holds;
+    this.#wins = this.#wins.filter(({ won }) => hold !== undefined && won >= hold.next);
+    // A sender's own report may be held for as long as any record is.
+    this.#answers = this.#answers.filter(({ from }) => hold && from > now - MOST_BEHIND_MS);
+    return hold && this.#momentOf(hold, now);
+  }
+
+  /** It is the same object until the picture changes. */
+  #momentOf(hold: Hold, now: number): DrawnMoment {
+    const answers = this.#answers.flatMap(({ seq, from }) => (from <= now ? seq : []));
+    const coming = this.#answers.flatMap(({ from }) => (from > now ? from : []));
+    const until = Math.min(hold.until, ...coming);
+    const winner = this.#wins.find(({ stood }) => stood < hold.next)?.winner;
+
+    const last = this.#last?.hold === hold ? this.#last.moment : undefined;
+    const isSame = last?.until === until && last.winner === winner;
+    if (isSame && last.answers.length === answers.length) return last;
+
+    this.#last = { hold, moment: { ...hold, until, answers, winner } };
+    return this.#last.moment;
   }
 
   /** Draws all that waits at once. Packets that have not left by `at` are left out. */
   jump(at: number): void {
     this.#holds = [];
+    this.#answers = [];
+    this.#wins = [];
 
     const waiting = [...this.#plans].filter(([, { shownAt }]) => shownAt > at);
     for (const [seq] of waiting) this.plan(seq, { shownAt: at });
     if (waiting.length > 0) this.jumps += 1;
+  }
+
+  /** Takes the steps out of the air that have not landed by `at`. */
+  cancelSteps(at: number): void {
+    for (const [seq, { shownAt, flightMs = 0, isStep }] of this.#plans) {
+      if (isStep && shownAt + flightMs > at) this.plan(seq, { shownAt: at });
+    }
+    this.jumps += 1;
   }
 
   /** Forgets all plans, so that what has been read is drawn as if nothing had waited. */
@@ -110,7 +164,7 @@ export class Schedule {
     this.#plans.clear();
   }
 
-  #hold(moment: DrawnMoment, recordAt: number): void {
+  #hold(moment: Hold, recordAt: number): void {
     const until = Math.min(moment.until, recordAt + MOST_BEHIND_MS);
     if (until <= Math.max(recordAt, this.heldUntil)) return;
 

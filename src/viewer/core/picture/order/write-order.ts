@@ -4,7 +4,7 @@
  * busy cluster would lag for good.
  */
 import type { Packet } from "./parts.ts";
-import { type Schedule, fitStep } from "./schedule.ts";
+import { BEAT_MS, type Schedule, fitStep } from "./schedule.ts";
 import type { Waits } from "./waits.ts";
 
 /** A write is put in order if it comes this long after the one before. */
@@ -12,7 +12,7 @@ export const QUIET_MS = 3_000;
 /** Calls and answers belong to a write for this long. */
 const WRITE_MS = 1_000;
 const FLIGHT_MS = 420;
-/** The leader is seen with the write for this long before it passes it on. */
+/** A member is seen with the write for this long before it passes it on, or answers. */
 const PAUSE_MS = 100;
 
 interface OpenWrite {
@@ -96,10 +96,12 @@ export class WriteOrder {
     const mayAnswer = target === write.leader && (part === "other-reply" || part === "other");
     if (!mayAnswer || write.hasAnswered.get(source) !== false) return false;
 
-    const readyAt = Math.max(at, this.#waits.calledAt(packet));
+    const storedAt = Math.max(at, this.#waits.calledAt(packet));
+    const readyAt = storedAt + PAUSE_MS;
     const flightMs = fitStep(at, readyAt, FLIGHT_MS, 1 / 3);
-    const landsAt = this.#schedule.flyAnswer(seq, at, readyAt, flightMs, true);
+    const landsAt = this.#schedule.flyAnswer(seq, at, readyAt, flightMs, BEAT_MS);
 
+    this.#schedule.showSender(seq, storedAt);
     write.hasAnswered.set(source, true);
     this.#waits.delay(target, landsAt);
     return true;

@@ -33,7 +33,7 @@ it.each([
 it("a node that only an event names is not known to be a member", () => {
   const { compose, at, send } = clusterOf("ab");
   send(0, "x", "a");
-  expect(drawn(compose(at(10)).scene)).toBe("ab");
+  expect(drawn(compose(at(10, { isDemo: true })).scene)).toBe("ab");
 });
 
 it("no link crosses a split, or joins the nodes whose side is unknown", () => {
@@ -50,11 +50,17 @@ it.each([
   expect(compose(at(10)).scene.links).toHaveLength(count);
 });
 
-it("an arrow takes the place of a link until it disappears", () => {
+it("the first message takes the links away", () => {
   const { compose, at, send } = clusterOf("abc");
   send(0, "b", "a");
-  expect(drawn(compose(at(10)).scene)).toBe("ac bc");
-  expect(drawn(compose(at(61_000)).scene)).toBe("ab ac bc");
+  expect([10, 61_000].map((now) => drawn(compose(at(now)).scene))).toEqual(["", ""]);
+});
+
+it("in a demo, whose links can be cut, an arrow takes a link's place until it disappears", () => {
+  const { compose, at, send } = clusterOf("abc");
+  send(0, "b", "a");
+  expect(drawn(compose(at(10, { isDemo: true })).scene)).toBe("ac bc");
+  expect(drawn(compose(at(61_000, { isDemo: true })).scene)).toBe("ab ac bc");
 });
 
 it("links never ask for a frame", () => {

@@ -4,7 +4,7 @@ import { createPictureFixture } from "../../../../../tests/support/core/picture-
 import type { Size } from "../../base/index.ts";
 import type { VoteTally } from "../overlays/index.ts";
 import { svgFile } from "../pen/svg-pen.ts";
-import { ringParts } from "../theme/index.ts";
+import { copyCount, copyParts, ringParts, voteRing } from "../theme/index.ts";
 import { INITIAL_CAMERA, fitCamera } from "./camera.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
@@ -64,6 +64,15 @@ test.each([
   },
 );
 
+test("a ring of copies has square cells, and says what it counts", () => {
+  const ring = voteRing(40);
+  const copies = { granted: 2, refused: 0, voters: 5 };
+  const cells = copyParts(ring, copies).filter(({ name }) => name !== "ground" && name !== "notch");
+  expect(cells.map(({ name }) => name).join(" ")).toBe("granted granted open open open");
+  for (const { d } of cells) expect(d).toMatch(/^M[^a-z]+h[^a-z]+v[^a-z]+h[^a-z]+z$/i);
+  expect(copyCount(ring, copies).map(({ text }) => text)).toEqual(["2", "copies"]);
+});
+
 test("among nine segments the notch sticks out of the ring, and arrows end before it", () => {
   const { uuids, become, compose } = stage(9, WIDE);
   become("node-2", "candidate", 2);
@@ -76,11 +85,11 @@ test("among nine segments the notch sticks out of the ring, and arrows end befor
   expect(Math.hypot(x, y)).toBeLessThan(scene.nodes.reach[1] ?? 0);
 });
 
-test("the current node keeps its eye inside a ring of votes", () => {
+test("the current node's eye keeps off a count", () => {
   const { become, compose } = stage(5, WIDE);
   const hasEye = ({ nodes }: Scene): boolean => ((nodes.flags[1] ?? 0) & NODE_FLAG.current) !== 0;
   become("node-2", "current|leader", 2);
-  expect(hasEye(compose([COUNTED]).scene)).toBe(true);
+  expect(hasEye(compose([COUNTED]).scene)).toBe(false);
   expect(hasEye(compose().scene)).toBe(true);
 });
 

@@ -9,6 +9,7 @@ import {
 } from "../../protocol/index.ts";
 import type { ThemeName } from "./node-status.ts";
 import { boxPath, circlePath, polygonPath, turnedPath } from "./paths.ts";
+import { VOTE_COLORS } from "./vote-marks.ts";
 
 type PacketShape = keyof typeof PACKET_PATHS;
 
@@ -39,7 +40,8 @@ function isKnown(word: string): word is KnownKind {
 /** The names of the two looks for replies that grant or refuse a vote. */
 export const GRANTED_VOTE = "vote-granted";
 export const REFUSED_VOTE = "vote-refused";
-const REFUSAL: KindStyle = { ...KNOWN["request-vote"], shape: "minus", hollow: true };
+const GRANT: KindStyle = { shape: "diamond", hollow: true, color: VOTE_COLORS.granted };
+const REFUSAL: KindStyle = { shape: "minus", hollow: true, color: VOTE_COLORS.refused };
 
 /**
  * The styles for kinds of message that only one exporter uses. No known kind has any of these
@@ -85,7 +87,7 @@ export function kindStyle(details: string): KindStyle {
   if (own !== undefined) return { ...own, hollow };
 
   const isGranted = isVoteGranted({ details });
-  if (isGranted !== undefined) return isGranted ? kindStyle("request-vote-reply") : REFUSAL;
+  if (isGranted !== undefined) return isGranted ? GRANT : REFUSAL;
 
   const hue = hashOf(request) % 360;
   const color = { dark: `hsl(${hue} 62% 66%)`, light: `hsl(${hue} 72% 32%)` };

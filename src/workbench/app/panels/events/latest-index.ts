@@ -11,16 +11,16 @@ interface Latest {
 const KINDS_LIMIT = 8;
 const CHANGES_LIMIT = 16;
 
-/** Returns a function that catches up with the event log. */
-export function createLatestIndex(eventLog: EventLog): () => Latest {
+/** Returns a function that catches up with the event log, as far as a position in it. */
+export function createLatestIndex(eventLog: EventLog): (next?: number) => Latest {
   let newestOfKind: number[] = [];
   let changes: number[] = [];
   let read = 0;
   let cuts = eventLog.cuts;
 
-  return () => {
-    const { first, next, columns } = eventLog;
-    if (cuts !== eventLog.cuts) {
+  return (next = eventLog.next) => {
+    const { first, columns } = eventLog;
+    if (cuts !== eventLog.cuts || next < read) {
       cuts = eventLog.cuts;
       newestOfKind = [];
       changes = [];

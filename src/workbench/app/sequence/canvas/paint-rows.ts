@@ -11,6 +11,7 @@ import { paintStatusIcon, paintVoteMark } from "../../../../viewer/core/picture/
 import {
   PALETTES,
   type ThemeName,
+  VOTE_COLORS,
   kindStyle,
   statusText,
 } from "../../../../viewer/core/picture/theme/index.ts";
@@ -180,7 +181,7 @@ function paintWord(pen: Pen, row: PlacedRow, word: RowWord, theme: ThemeName): v
     pen.rect({ x: x - w / 2, y: y - h / 2, width: w, height: h }, color, 1, corner - inset);
   };
   if (look === "granted" || look === "refused") {
-    const vote = palette.status.candidate;
+    const vote = VOTE_COLORS[look][theme];
     const height = size + 11;
     plate(vote, height, height / 2);
     if (look === "refused") plate(palette.surface, height, height / 2, 2);

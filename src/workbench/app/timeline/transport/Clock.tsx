@@ -12,6 +12,7 @@ import {
   type AppState,
   instantFormat,
 } from "../../store/index.ts";
+import { heldTime } from "../../store/drawing.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";
 import { useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 
@@ -30,7 +31,7 @@ export function Clock() {
   const isLive = useAppStore(isLiveSource);
 
   const text = useSampled(
-    (_, now) => clockText(format, now, isLive ? 0 : 3),
+    (state, now) => clockText(format, isLive ? (heldTime(state) ?? now) : now, isLive ? 0 : 3),
     Object.is,
     isLive ? LIVE_MS : PLAYING_MS,
   );

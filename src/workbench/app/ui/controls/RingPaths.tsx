@@ -1,5 +1,6 @@
 /** A ring of votes in the page's SVG, and its symbol for legends. */
 import {
+  COPY_SIGN,
   RING_SIGN,
   type RingPart,
   cssColor,
@@ -36,7 +37,7 @@ export function RingPaths({
 export function RingSign({ isOfEntry = false }: { isOfEntry?: boolean }) {
   return (
     <svg className="glyph" viewBox="-14 -14 28 28" aria-hidden="true" focusable="false">
-      <RingPaths parts={RING_SIGN} isOfEntry={isOfEntry} />
+      <RingPaths parts={isOfEntry ? COPY_SIGN : RING_SIGN} isOfEntry={isOfEntry} />
     </svg>
   );
 }

@@ -16,6 +16,7 @@ export {
   useEventLogVersion,
 } from "./page-context.ts";
 export { dayOf } from "./day-of.ts";
+export { useDrawn } from "./use-drawn.ts";
 export { useConnection, useSampled } from "./use-sampled.ts";
 export { usePageKey } from "./use-page-key.ts";
 export { useReturnFocus } from "./use-return-focus.ts";

@@ -13,6 +13,7 @@ import {
   type WorstTrouble,
   type Situation,
   type SituationKind,
+  candidatesText,
   isFailing,
 } from "../../../core/stream/analysis/index.ts";
 import { connectionText } from "./connection.text.ts";
@@ -31,6 +32,7 @@ import {
   testFaultAt,
 } from "../../store/index.ts";
 import { isFromLogs, nameOf } from "../../../../viewer/core/cluster/index.ts";
+import { votesInView } from "../../store/votes-in-view.ts";
 import { occasionOf } from "./occasion.ts";
 
 export interface StatusLine {
@@ -86,7 +88,8 @@ const { health: text, pill } = statusLineText;
 
 /** Builds the status line. While the page reconnects, pass the last failure as `connection`. */
 export function buildStatusLine(state: AppState, now: Instant, connection: Connection): StatusLine {
-  const health = describeHealth(state, now, isStill(state) ? formatDuration : formatWholeSeconds);
+  const write = isStill(state) ? formatDuration : formatWholeSeconds;
+  const health = withoutLosers(describeHealth(state, now, write), state);
   const timeless = health.hasDuration ? describeHealth(state, now, () => "") : health;
   const testCause = testFaultAt(state.session, now)?.cause;
 
@@ -114,6 +117,19 @@ export function buildStatusLine(state: AppState, now: Instant, connection: Conne
     age: ageText(state, now, health),
     warning: joined([details.risk, isBroken ? undefined : state.cluster.origin?.warning]),
   };
+}
+
+/** A candidate that the graph shows as not elected is no longer said to ask for votes. */
+function withoutLosers(health: DescribedHealth, state: AppState): DescribedHealth {
+  const { situation } = health;
+  if (situation.outlook !== "election") return health;
+
+  const { out } = votesInView(state).stances;
+  const candidates = situation.candidates.filter(({ uuid }) => !out.includes(uuid));
+  if (candidates.length === situation.candidates.length) return health;
+  return candidates.length > 0
+    ? { ...health, outlook: candidatesText(candidates) }
+    : { ...health, outlook: "", situation: { ...situation, outlook: undefined } };
 }
 
 /** Says why no message confirms the state in view. It is undefined while messages do. */

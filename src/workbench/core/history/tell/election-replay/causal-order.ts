@@ -295,7 +295,7 @@ function isLeftOver(campaign: Campaign, { leader }: ElectionRecords, span: Elect
 /**
  * Finds the answers that came after the win, when the winner already had a majority without them.
  */
-export function findLateAnswers({ answers }: Campaign, win: ChangeRecord, voters: number) {
+function findLateAnswers({ answers }: Campaign, win: ChangeRecord, voters: number) {
   const granted = new Set([win.node]);
   const late = new Set<VoteAnswer>();
   for (const answer of answers) {

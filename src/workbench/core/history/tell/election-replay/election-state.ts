@@ -13,7 +13,6 @@ import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
 import {
   type LogPosition,
   LATE_REPORT_MS,
-  followsLeader,
   isLeaderKind,
   knownKindOf,
   positionOf,
@@ -33,6 +32,7 @@ import {
   withLossReportsMerged,
 } from "./read-election.ts";
 import { hasNewerLog } from "./refusals.ts";
+import { afterGrant } from "./stances.ts";
 import { addBallot, isVoter, mayMixElections, tallyOf } from "./tally.ts";
 
 /** The most candidates whose tallies are shown. The picture has no room for more. */
@@ -168,9 +168,7 @@ export class ElectionState {
 
   #withGrant(node: ClusterNode): ClusterNode {
     const grant = this.#grants.get(node.uuid);
-    if (!grant || node.isInactive || (node.raft?.term ?? Infinity) >= grant.term) return node;
-    const role = followsLeader(node.role) ? node.role : "follower";
-    return { ...node, role, raft: { ...node.raft, ...grant } };
+    return grant ? afterGrant(node, grant.term, grant.votedFor) : node;
   }
 
   /** The terms that the voters have reported so far. */

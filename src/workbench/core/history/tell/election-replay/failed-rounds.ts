@@ -70,8 +70,13 @@ export class FailedRounds {
     const recent: (readonly RoundFailure[])[] = [];
     for (const round of roundsOf(this.#campaigns).toReversed()) {
       if (recent.length === RECENT_ROUNDS) break;
-      if (!round.every((campaign) => this.#hasFailed(campaign))) continue;
-      const failures = round.flatMap((campaign) => this.#failureOf(campaign, round) ?? []);
+      const failed = round.filter((campaign) => this.#hasFailed(campaign));
+      // The first candidate that meets followers who wait has the reason of its whole round.
+      const failures = failed
+        .flatMap((campaign) => this.#failureOf(campaign, round) ?? [])
+        .filter(
+          ({ hindrance }) => failed.length === round.length || hindrance === "follower-waits",
+        );
       if (failures.length > 0) recent.push(failures);
     }
 
@@ -95,8 +100,10 @@ export class FailedRounds {
     if (granted.length >= majorityOf(counts)) return false;
     if (this.#isOver(campaign)) return true;
 
-    // The refusals may be for a rival that has yet to be reported.
-    if (!campaign.isPreVote && this.#at - campaign.first.at < LATE_REPORT_MS) return false;
+    // The refusals may be for a rival that has yet to be reported, unless they are of an older term.
+    const { isPreVote, answers, term = 0, first } = campaign;
+    const mayHaveRival = answers.some(({ reply }) => (reply.term ?? term) >= term);
+    if (!isPreVote && mayHaveRival && this.#at - first.at < LATE_REPORT_MS) return false;
     const possible = this.#voters.filter((voter) => ballots.get(voter) !== "refused");
     return possible.length < majorityOf(counts);
   }

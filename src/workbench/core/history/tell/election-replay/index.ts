@@ -13,6 +13,8 @@ export {
 export { replayElection } from "./replay-election.ts";
 export { withTimerStep } from "./timer-step.ts";
 export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";
+export { afterGrant, findStancesOfStep } from "./stances.ts";
+export { type MessageRecord, readMessage } from "./read-election.ts";
 export type { RoundFailure, RoundScope } from "./failed-rounds.ts";
 export { describeFailedRound } from "./live-vote-text.ts";
 export { quoteCandidate } from "./own-words.ts";

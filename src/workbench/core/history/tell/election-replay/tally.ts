@@ -63,20 +63,16 @@ export function tallyOf(
     .map(([voter, vote]) => ({ voter, vote }));
   const granted = answered.filter(({ vote }) => vote === "granted").length;
   const noun = isPreVote ? "pre-vote" : "vote";
-  if (!isWhole) {
-    const text = `${countOf(granted, noun)} seen`;
-    return { candidate, term, ballots: answered, granted, text };
-  }
+  const about = { candidate, term, granted, ...(isPreVote && { isPreVote }) };
+  if (!isWhole) return { ...about, ballots: answered, text: `${countOf(granted, noun)} seen` };
 
   // If the winner seems to lack a majority, the source has missed some of its votes.
   const isPart = hasWon && granted < majorityOf(counts);
   const silent = voters.filter((voter) => !votes.has(voter)).map((voter) => ({ voter }));
 
   return {
-    candidate,
-    term,
+    ...about,
     ballots: [...answered, ...silent],
-    granted,
     text: `${granted} of ${countOf(voters.length, noun)}${isPart ? " seen" : ""}`,
     ...(!isPart && { fraction: `${granted}/${voters.length}` }),
   };

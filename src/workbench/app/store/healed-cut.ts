@@ -1,0 +1,36 @@
+/** Finds a partition that has just healed. Its card ends a moment later, on longer evidence. */
+import { type Instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { LATE_REPORT_MS, type ReportedProblem } from "../../../viewer/core/protocol/index.ts";
+import { countSidesApart } from "../../core/stream/splits/index.ts";
+import type { AppState } from "./app-store.ts";
+import { allProblems, ongoingProblems } from "./problems.ts";
+import { flownUntil, splitInView } from "./split-in-view.ts";
+
+/** A cut has "just" healed for this long. */
+const NEWS_MS = 8_000;
+/** Sides that are whole again have had contact within this time. */
+const CONTACT_MS = 3_000;
+
+/** A partition also ends when a side goes down, so only messages between all sides prove a healing. */
+export function findHealedCut(state: AppState, now: Instant): ReportedProblem | undefined {
+  const { session, cluster } = state;
+  const cut = allProblems(state).findLast(({ sides, from }) => sides !== undefined && from <= now);
+  if (!session || !cut?.sides || now - (cut.until ?? now) >= NEWS_MS) return undefined;
+  if (splitInView({ ...state, slowMotion: undefined }) !== undefined) return undefined;
+
+  const since = Math.max(cut.from + LATE_REPORT_MS, now - CONTACT_MS);
+  const time = { since, until: flownUntil(state, now) };
+  return countSidesApart(session.fullEventLog, cluster, cut.sides, time) === 1 ? cut : undefined;
+}
+
+/** The problems that are ongoing at `now`, without a partition that messages already cross. */
+export function lastingProblems(state: AppState, now: Instant): readonly ReportedProblem[] {
+  const ongoing = ongoingProblems(state, now);
+  const healed = ongoing.some(({ sides }) => sides) ? findHealedCut(state, now) : undefined;
+  return healed ? without(ongoing, healed) : ongoing;
+}
+
+/** A list has one newest partition, so the list alone is the key. */
+const without = memoizeWeak((problems: readonly ReportedProblem[], healed: ReportedProblem) =>
+  problems.filter((problem) => problem !== healed),
+);
