@@ -4,6 +4,7 @@
  * only when the test says so, and take no real time.
  */
 import type { BrowserContext, Page } from "@playwright/test";
+import { TURN_END } from "../../src/viewer/app/socket/socket-load.ts";
 import { DELAY_TICK_MS } from "../../src/viewer/core/base/index.ts";
 
 /** A wire fades after 2 s, and no source is called quiet before 2.5 s. */
@@ -20,13 +21,13 @@ export interface ClockControls {
 declare const window: { testClock: ClockControls };
 
 /** Runs in the page, before its own scripts. Frames and timers keep their real pace. */
-function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, number]): void {
+function replaceClock([haltsAfter, later]: readonly [number, string]): void {
   /** A halted clock still creeps: the page stops looking at one that has not moved. */
   const CREEP = 1e-6;
   const own = performance;
   const realNow = own.now.bind(own);
   const realDate = Date.now;
-  const { setTimeout: setReal, clearTimeout: clearReal, setInterval: repeatReal } = globalThis;
+  const { setTimeout: setReal, clearTimeout: clearReal } = globalThis;
   const exporters = new Set<WebSocket>();
   const timers = new Map<unknown, { readonly due: number; readonly run: () => void }>();
   let readAt = realNow();
@@ -108,9 +109,6 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
       timers.set(id, { due: realNow() + passed + delay, run });
       return id;
     },
-    // The page must not take a jump of this clock, or a slow machine, for its own delay.
-    setInterval: (run: () => void, every: number) =>
-      repeatReal(every === delayTick ? () => {} : run, every),
     clearTimeout(id: number) {
       timers.delete(id);
       clearReal(id);
@@ -118,9 +116,35 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
   });
 }
 
+/**
+ * Runs in the page, and stops both of its measures of its own delay: how late its timers fire, and
+ * how much each turn of the event loop brings. The machine decides how many frames share a turn, so
+ * the page would count the time that `later` lets pass among them as time spent behind.
+ */
+function hideDelay([delayTick, turnEnd]: readonly [number, string]): void {
+  const repeatReal = globalThis.setInterval;
+
+  class UnmeasuredChannel extends MessageChannel {
+    constructor() {
+      super();
+      const post = this.port2.postMessage.bind(this.port2);
+      this.port2.postMessage = (message: unknown): void => {
+        if (message !== turnEnd) post(message);
+      };
+    }
+  }
+
+  Object.assign(globalThis, {
+    MessageChannel: UnmeasuredChannel,
+    setInterval: (run: () => void, every: number) =>
+      repeatReal(every === delayTick ? () => {} : run, every),
+  });
+}
+
 /** For every page of the context. */
 export async function ownClock(context: BrowserContext): Promise<void> {
-  await context.addInitScript(replaceClock, [HALTS_AFTER_MS, LATER, DELAY_TICK_MS] as const);
+  await context.addInitScript(replaceClock, [HALTS_AFTER_MS, LATER] as const);
+  await context.addInitScript(hideDelay, [DELAY_TICK_MS, TURN_END] as const);
 }
 
 /** For an exporter to send: that much time passes between the frames before and after it. */

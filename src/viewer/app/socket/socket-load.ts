@@ -8,6 +8,9 @@
 import { clamp } from "../../core/base/index.ts";
 import type { TimeSpan } from "./environment.ts";
 
+/** The message that the page posts to itself, to learn when a turn has ended. */
+export const TURN_END = "turn end";
+
 /** A turn with this many characters neither adds to the load, nor takes from it. */
 const NEARLY_FULL = 110_000;
 const FULL = 128_000;

@@ -11,7 +11,7 @@ import {
   binaryFrameError,
 } from "./environment.ts";
 import { RelayedSocket } from "./relayed-socket.ts";
-import { SocketLoad } from "./socket-load.ts";
+import { SocketLoad, TURN_END } from "./socket-load.ts";
 
 /** How a page adds its tokens to a socket, and learns what came of them. */
 export interface SocketAccess {
@@ -82,7 +82,7 @@ function afterTurn(call: () => void): void {
     call();
   });
   port1.start();
-  port2.postMessage(undefined);
+  port2.postMessage(TURN_END);
 }
 
 /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
