@@ -46,12 +46,14 @@ function watch(hasTimestamps = true) {
     }
   };
 
-  const seen = () => {
+  const connection = () =>
+    connectionOf(state(), requireValue(state().session, "a session").liveTime());
+
+  const seen = (sampled = connection()) => {
     const session = requireValue(state().session, "a session");
-    const now = session.liveTime();
 
     return {
-      ...buildStatusLine(state(), now, connectionOf(state(), now)),
+      ...buildStatusLine(state(), session.liveTime(), sampled),
       silences: Array.from({ length: session.eventLog.next }, (_, seq) =>
         session.eventLog.noteAt(seq),
       ).flatMap((note) =>
@@ -64,17 +66,17 @@ function watch(hasTimestamps = true) {
   };
 
   run(5_000, [0, 1]);
-  return { environment, stall, send, run, seen };
+  return { environment, stall, send, run, connection, seen };
 }
 
 const UNDISTURBED = { hasMoved: false, reconnects: 0, gaps: 0, retry: "" };
+const BEHIND = { pill: "Behind", sentence: "This page is behind." };
 
 it.each([true, false])("is behind after a stall, and blames nobody (timestamps: %s)", (has) => {
   const { stall, send, run, seen } = watch(has);
   stall(20_000);
   run(1_000, []);
-  expect(seen()).toMatchObject({ ...UNDISTURBED, pill: "Behind", isUnconfirmed: true });
-  expect(seen().sentence).toMatch(/^This page is 2\d s behind/);
+  expect(seen()).toMatchObject({ ...UNDISTURBED, ...BEHIND, isUnconfirmed: true });
 
   for (const exporter of [1, 0]) {
     for (let late = 21_000; late > 0; late -= 500) send([exporter], late);
@@ -93,6 +95,33 @@ it("is behind while it reads old messages, even if its timers are on time", () =
     environment.pass(500);
   }
   expect(seen()).toMatchObject({ ...UNDISTURBED, pill: "Behind" });
+});
+
+it("is behind if only a short stall makes a pause longer than usual", () => {
+  const { stall, run, seen } = watch();
+  run(1_000, []);
+  stall(1_100);
+  expect(seen()).toMatchObject(BEHIND);
+  run(1_000, []);
+  expect(seen().pill).not.toBe("Behind");
+});
+
+it("is behind while it has read messages that it doesn't show yet", () => {
+  const { environment, send, run, seen } = watch();
+  run(1_500, []);
+  environment.time += 200;
+  send([0, 1]);
+  environment.time += 400;
+  expect(seen()).toMatchObject(BEHIND);
+  environment.pass(0);
+  expect(seen().pill).toBe("Live");
+});
+
+it("suspects no election if it stalls between reading the connection and the cluster", () => {
+  const { stall, connection, seen } = watch();
+  const sampled = connection();
+  stall(3_000);
+  expect(seen(sampled).sentence).toBe(BEHIND.sentence);
 });
 
 it("reports a silence that outlasts the stall", () => {

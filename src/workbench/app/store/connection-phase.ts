@@ -106,10 +106,12 @@ function receivingPhase(
   if (cluster !== undefined && isFromLogs(cluster)) return { type: "logs", freshness, from };
   if (stillSends) return { type: "unread", freshness, from };
 
-  const waited = session?.waited?.(from, now) ?? age;
-  // The page is behind if its own stalls explain most of the silence, and the rest is a usual
-  // pause. A stall of only the browser's network process looks like a broken network instead.
-  const isBehind = waited < age / 2 && freshnessOf(waited, usualPause) === "live";
+  // A starved page may have read a later message, and not have put it into the store yet.
+  const readAt = session?.journal?.observer.lastMessageAt ?? from;
+  const waited = session?.waited?.(readAt, now) ?? age;
+  // The page is behind if the silence is a usual pause without its own delays. A stall of only the
+  // browser's network process looks like a broken network instead.
+  const isBehind = freshnessOf(waited, usualPause) === "live";
 
   return { type: isBehind ? "behind" : "receiving", freshness, from };
 }

@@ -37,7 +37,7 @@ export const connectionText = {
     `${host} still sends, but for ${inSeconds(age)} nothing could be understood.`,
   seeProtocol: "The Protocol panel shows what came, and why it was refused.",
   quiet: (age: Duration) => `Nothing for ${inSeconds(age)}, longer than usual.`,
-  behind: (age: Duration) => `This page is ${inSeconds(age)} behind.`,
+  behind: "This page is behind.",
   overloaded: (span: Duration) => `${silenceText.isBehind(span)}.`,
   notKeepingUp: "The browser or its network is not keeping up.",
   noChange: (age: string) => `no change for ${age}`,

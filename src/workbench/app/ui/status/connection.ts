@@ -216,7 +216,7 @@ function connected(phase: OpenPhase, hasRelay: boolean, host: string, now: Insta
         ...NO_RETRY,
         state: "behind",
         badge: "behind",
-        sentence: phase.isOverloaded ? text.overloaded(age) : text.behind(age),
+        sentence: phase.isOverloaded ? text.overloaded(age) : text.behind,
         advice: text.notKeepingUp,
       };
     case "logs":

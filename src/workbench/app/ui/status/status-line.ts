@@ -16,6 +16,7 @@ import {
   candidatesText,
   isFailing,
 } from "../../../core/stream/analysis/index.ts";
+import { connectionOf } from "./connection.ts";
 import { connectionText } from "./connection.text.ts";
 import { formatColumnAge } from "../../store/format.text.ts";
 import { type DescribedHealth, describeHealth } from "./health.ts";
@@ -141,7 +142,11 @@ function explainUnconfirmed(
   isBroken: boolean,
 ): string | undefined {
   if (isBroken || explainsItself(connection)) return connection.sentence;
-  return isLastKnown ? unconfirmedText(state, now) : undefined;
+  if (!isLastKnown) return undefined;
+
+  // The page may have stalled since the caller sampled `connection`.
+  const present = connectionOf(state, now);
+  return explainsItself(present) ? present.sentence : unconfirmedText(state, now);
 }
 
 /** What is said beside the headline. All but `sentence` need messages that confirm the state. */
