@@ -35,7 +35,7 @@ function shown({ inbox, history }: ReturnType<typeof watchLog>, at = 1_000) {
 it.each<[object, readonly string[]]>([
   [{ kind: "write", label: "x = 1" }, ["x = 1"]],
   [{ label: "add c" }, ["add c"]],
-  [{ kind: "members", label: " " }, ["members"]],
+  [{ kind: "members", label: " " }, ["config"]],
   [{ kind: "other" }, []],
   [{ kind: 3, label: {} }, []],
   [{ value: "" }, []],
@@ -50,7 +50,7 @@ it.each<[object, readonly string[]]>([
 it("reads the recordings of older simulations", () => {
   const watched = watch("simulation");
   watched.send(10, append(1, { value: "" }, { value: "1.1 x=1" }, { change: {} }));
-  expect(shown(watched).names).toEqual(["no-op", "H", "members"]);
+  expect(shown(watched).names).toEqual(["no-op", "H", "config"]);
 });
 
 it("explains a no-op while it is the newest entry, if it opens its term", () => {

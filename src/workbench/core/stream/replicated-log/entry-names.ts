@@ -33,15 +33,23 @@ export function letterOf(
 }
 
 /**
+ * The kinds that a cell words differently. It has the term above the word, so a plural would read
+ * as a count: "1 members".
+ */
+const KIND_WORDS: ReadonlyMap<string, string> = new Map([
+  ["members", "config"],
+  ["other", ""],
+]);
+
+/**
  * An entry's label, its letter or else its kind, such as "x = 1", "K" or "no-op", safe to display.
  * The kind `other` gives no text.
  */
 export function nameText(logs: ReplicatedLogs, entry: EntryId | undefined): string | undefined {
   const name = nameIn(logs, entry);
   if (entry === undefined || name === undefined) return undefined;
-  const { kind, label } = name;
-  const text =
-    letterOf(entry, name) ?? (label?.trim() || (kind === "other" ? undefined : kind?.trim()));
+  const kind = name.kind?.trim() ?? "";
+  const text = letterOf(entry, name) ?? (name.label?.trim() || (KIND_WORDS.get(kind) ?? kind));
   return text ? displayText(text) : undefined;
 }
 
