@@ -53,6 +53,22 @@ test("cells follow the playhead, and Enter replays a write @smoke", async ({
   expect(bytes.toString()).toMatch(/class="replicated-log".*Committed up to 4/s);
 });
 
+test("entries keep their colour when a term comes that has the same", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  exporter.greeting = GREETING;
+  await raftglass.open(exporter.address);
+  const cell = (name: RegExp) => logOf(page).getByRole("gridcell", { name }).first();
+  await expect(cell(/^entries 1 to 3, term 1/)).toContainClass("t1");
+
+  const written = { ...raft(5, 5), term: 9, lastLogTerm: 9, logTerms: "1:1 5:9" };
+  exporter.send(...FIVE.map(({ uuid }) => nodechange("update", { uuid, raft: written })));
+  await expect(cell(/^entry 5, term 9/)).toContainClass("t2");
+  await expect(cell(/^entries 1 to 3, term 1/)).toContainClass("t1");
+});
+
 test("a committed entry is filled, an open one hollow, and both show that they can be played", async ({
   page,
   raftglass,

@@ -1,11 +1,10 @@
 /** A server's label in the ring: its value on its shape; name, role and term beside it. */
 import { type ReactNode, useContext } from "react";
-import { termClass } from "../../../workbench/app/ui/term-class.ts";
 import { ServerName } from "./ServerName.tsx";
 import { StoredValue } from "./StoredValue.tsx";
+import { TermChip } from "./TermChip.tsx";
 import { type RingLayout, em } from "./ring-layout.ts";
 import { type DrawnServer, serverRoleText, statusOfServer } from "./server-status.ts";
-import { pictureText } from "./picture.text.ts";
 import { ShownVotes } from "./use-ring-votes.ts";
 
 export function ServerLabel(props: {
@@ -42,9 +41,7 @@ export function ServerLabel(props: {
           {serverRoleText(node)}
           {props.note}
         </span>
-        {node.term !== undefined && (
-          <span className={`term ${termClass(node.term)}`}>{pictureText.term(node.term)}</span>
-        )}
+        {node.term !== undefined && <TermChip term={node.term} />}
       </div>
     </div>
   );

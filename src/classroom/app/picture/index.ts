@@ -47,3 +47,4 @@ export {
 } from "./server-status.ts";
 export { evenScale, stretchedScale } from "./strip-scale.ts";
 export { useSize } from "./use-size.ts";
+export { TermChip } from "./TermChip.tsx";

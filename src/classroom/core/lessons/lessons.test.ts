@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { requireValue } from "../../../viewer/core/base/index.ts";
+import { TERM_COLORS } from "../../../viewer/core/picture/theme/index.ts";
 import { commitSentence } from "../../../workbench/core/stream/replicated-log/index.ts";
 import { checkSetup, decodeRun, encodeRun, hostOf, replay } from "../simulation/index.ts";
 import { LESSONS } from "./catalogue.ts";
@@ -34,6 +35,13 @@ function wordsIn(text: string): number {
 test("there are eleven lessons, each with its own id", () => {
   expect(LESSONS).toHaveLength(11);
   expect(new Set(LESSONS.map(({ id }) => id)).size).toBe(11);
+});
+
+test("no lesson has more terms than colours, since its texts give each term its own", () => {
+  const hosts = [...PLANS.values()].flatMap(({ steps }) =>
+    steps.flatMap(({ world }) => world.hosts),
+  );
+  expect(Math.max(...hosts.map(({ raft }) => raft.term))).toBeLessThanOrEqual(TERM_COLORS.length);
 });
 
 test.each([

@@ -4,6 +4,7 @@ import type { NodeLabel } from "./node-label.ts";
 import { createSpriteCache } from "./sprite-cache.ts";
 
 const LABEL: Omit<NodeLabel, "name" | "width"> = {
+  termColor: "#a596f2",
   isTermBold: false,
   problem: "",
   problemColor: "#b84300",

@@ -33,7 +33,6 @@ import {
   orderedMembers,
 } from "./log-picture.ts";
 import { logText as text } from "./replicated-log.text.ts";
-import { borrowedColors } from "./term-colors.ts";
 
 export interface Cell extends CellLook, LogColumn {
   readonly state: keyof typeof text.states;
@@ -91,13 +90,10 @@ export function cellsPicture(
   const columns = logColumnsOf(logs, write?.entry.index);
   const uuids = [...(cluster.nodes.size > MOST_ROWS ? logs.members : cluster.nodes).keys()];
 
-  const rows = withDistinctColors(
-    logs,
-    orderedMembers(uuids.slice(0, MOST_ROWS), context).map((member) => {
-      const row = rowOf(member, logs, columns, followed, requests);
-      return { ...member, ...(returning ? inReturn(row, member.uuid, returning) : row) };
-    }),
-  );
+  const rows = orderedMembers(uuids.slice(0, MOST_ROWS), context).map((member) => {
+    const row = rowOf(member, logs, columns, followed, requests);
+    return { ...member, ...(returning ? inReturn(row, member.uuid, returning) : row) };
+  });
 
   // A log that may have changed unseen is drawn, but the words rest on the others.
   const current = rows.map((row) =>
@@ -138,27 +134,6 @@ function inReturn(row: CellRow, uuid: string, { member, check }: ReturnView): Ce
   return { ...row, cells };
 }
 
-/** Different terms get different colours, but the copies of one entry get that of its own term. */
-function withDistinctColors<Row extends CellRow>(
-  logs: ReplicatedLogs,
-  rows: readonly Row[],
-): readonly Row[] {
-  const termOf = (cell: Cell): number | undefined =>
-    isCopyInOtherTerm(cell, logs) ? cell.entry?.term : cell.term;
-  const borrowed = borrowedColors(
-    rows.flatMap(({ cells }) => cells.flatMap((cell) => termOf(cell) ?? [])),
-  );
-
-  return rows.map((row) => ({
-    ...row,
-    cells: row.cells.map((cell) => {
-      const term = termOf(cell);
-      const colorTerm = borrowed.get(term ?? 0) ?? term;
-      return colorTerm === cell.term ? cell : { ...cell, colorTerm };
-    }),
-  }));
-}
-
 /** The signs of a commit stay for as long as commits are known, and the rarer ones follow them. */
 function legendOf(cells: readonly Cell[]): CellsPicture["legend"] {
   const states = new Set(cells.map(({ state }) => state));
@@ -191,6 +166,7 @@ function rowOf(
     return {
       ...cell,
       ...(isOneEntry && serialMarksOf(requests, cell.entry)),
+      ...(isCopyInOtherTerm(cell, logs) && { colorTerm: cell.entry?.term }),
       name: isOneEntry ? nameText(logs, cell.entry) : undefined,
       first,
       last,
@@ -271,7 +247,10 @@ function snapshotCaption(
   return isOver ? undefined : { lead: snapshot.lead, rest: "" };
 }
 
-function isCopyInOtherTerm({ entry, term }: Cell, logs: ReplicatedLogs): boolean {
+function isCopyInOtherTerm(
+  { entry, term }: Pick<Cell, "entry" | "term">,
+  logs: ReplicatedLogs,
+): boolean {
   return entry !== undefined && entry.term !== term && hasTwoTerms(logs, entry);
 }
 

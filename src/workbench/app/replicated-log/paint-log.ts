@@ -4,6 +4,7 @@ import type { Pen, TextLook } from "../../../viewer/core/picture/pen/pen.ts";
 import { paintStatusIcon } from "../../../viewer/core/picture/pen/symbols.ts";
 import { textWidth } from "../../../viewer/core/picture/scene/index.ts";
 import {
+  type ColorTerms,
   ENTRY_FILL,
   PALETTES,
   type Palette,
@@ -41,10 +42,11 @@ export function paintLog(
   log: LogInView | undefined,
   graph: Size,
   theme: ThemeName,
+  colorTerms: ColorTerms | undefined,
 ): void {
   pen.group({ x: graph.width, y: 0, name: "replicated-log" }, () => {
     pen.rect({ x: 0, y: 0, width: LOG_WIDTH, height: graph.height }, PALETTES[theme].background);
-    new LogPainter(pen, theme).paint(log, graph.height);
+    new LogPainter(pen, theme, colorTerms).paint(log, graph.height);
   });
 }
 
@@ -52,11 +54,13 @@ class LogPainter {
   readonly #pen: Pen;
   readonly #theme: ThemeName;
   readonly #colors: Palette;
+  readonly #colorTerms: ColorTerms | undefined;
 
-  constructor(pen: Pen, theme: ThemeName) {
+  constructor(pen: Pen, theme: ThemeName, colorTerms: ColorTerms | undefined) {
     this.#pen = pen;
     this.#theme = theme;
     this.#colors = PALETTES[theme];
+    this.#colorTerms = colorTerms;
   }
 
   paint(log: LogInView | undefined, height: number): void {
@@ -192,7 +196,7 @@ class LogPainter {
 
   #entry({ state, term, colorTerm, isFaded }: CellLook, box: Box): void {
     const { edge, surface } = this.#colors;
-    const fill = term === undefined ? edge : termColor(colorTerm ?? term);
+    const fill = term === undefined ? edge : termColor(colorTerm ?? term, this.#colorTerms);
     const fillAlpha = isFaded ? TERM_TINT : ENTRY_FILL[this.#theme];
     const shape = outline(box, 1);
     if (state === "committed") {
@@ -216,7 +220,7 @@ class LogPainter {
   #badge(term: number, x: number, y: number, letter?: string): void {
     const { ink: color, surface } = this.#colors;
     const shape = outline({ x, y, width: 18, height: 18 }, 0);
-    this.#pen.path(shape, { fill: surface, stroke: termColor(term), width: 2 });
+    this.#pen.path(shape, { fill: surface, stroke: termColor(term, this.#colorTerms), width: 2 });
     this.#write(letter ?? String(term), x + 9, y + 9, { color, weight: 600, anchor: "middle" });
     this.#pen.path(`M${x + 2} ${y + 16}l14 -14`, { stroke: color });
   }

@@ -34,7 +34,7 @@ export function drawGraphImage(
 
 function withLog(
   graph: HTMLCanvasElement,
-  { size, theme }: Scene,
+  { size, theme, colorTerms }: Scene,
   state: AppState,
 ): HTMLCanvasElement {
   const scale = graph.width / size.width;
@@ -46,7 +46,7 @@ function withLog(
 
   context.drawImage(graph, 0, 0);
   context.scale(scale, scale);
-  paintLog(canvasPen(context), logInView(state), size, theme);
+  paintLog(canvasPen(context), logInView(state), size, theme, colorTerms);
   return canvas;
 }
 
@@ -78,11 +78,11 @@ export function graphSvg(scene: Scene, state: AppState, title: string): string {
   const status = session && describeHealth(state, session.playheadTime());
   const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
   const name = session === undefined ? "Raftglass" : sessionTitle(session);
-  const { size, theme } = scene;
+  const { size, theme, colorTerms } = scene;
   const graph = sceneSvg(scene, name, description);
   const wider = { ...size, width: size.width + LOG_WIDTH };
   const svg = wantsLog(state)
-    ? extendedSvg(graph, wider, (pen) => paintLog(pen, logInView(state), size, theme))
+    ? extendedSvg(graph, wider, (pen) => paintLog(pen, logInView(state), size, theme, colorTerms))
     : graph;
 
   return withCaption(svg, captionOf(state, title, scene), scene.theme);

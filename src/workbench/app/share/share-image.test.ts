@@ -3,6 +3,7 @@ import { distance } from "../../../viewer/core/base/index.ts";
 import { offsetAcross } from "../../../viewer/core/picture/scene/divided-paths.ts";
 import { encode } from "../../../viewer/core/protocol/index.ts";
 import { createLayout } from "../../../viewer/core/picture/layout/index.ts";
+import { termColor } from "../../../viewer/core/picture/theme/index.ts";
 import { startLiveApp } from "../../../../tests/support/app/app-fixture.ts";
 import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
 import { simulatedPage } from "../../../../tests/support/app/split-fixture.ts";
@@ -54,6 +55,20 @@ it("its log names the sign of an entry that is on its way, while there is one", 
     if (log) seen.add(`${log.includes('width="12" height="12"')} ${log.includes(">on its way<")}`);
   }
   expect([...seen].toSorted()).toEqual(["false false", "true true"]);
+});
+
+it("a term that has borrowed a colour has it in the image's graph and log", () => {
+  const { app, environment, state } = startLiveApp();
+  const raft = { term: 9, commitIndex: 2, lastLogIndex: 2, lastLogTerm: 9, logTerms: "1:1 2:9" };
+  const nodes = NODES.map((node) => ({ ...node, state: "follower", raft }));
+  environment.socket.send(encode({ type: "state", nodes }));
+  environment.pass(300);
+  app.actions.setTimeFormat("utc");
+
+  const scene = createImageComposer(() => undefined).compose(state(), "light")?.scene;
+  const parts = scene ? graphSvg(scene, state(), "").split("replicated-log") : [];
+  const shown = parts.map((svg) => [1, 2].filter((term) => svg.includes(termColor(term))));
+  expect(shown).toEqual([[2], [1, 2]]);
 });
 
 it("shows nodes where the viewer has put them on the page", () => {

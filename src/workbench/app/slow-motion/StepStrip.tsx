@@ -4,6 +4,7 @@ import type { ReplayStep } from "../../core/history/tell/election-replay/index.t
 import { cssColor, kindStyle, termColor } from "../../../viewer/core/picture/theme/index.ts";
 import { Button, Icon, StatusGlyph, VoteMark, WholeNames } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";
+import { useColorTerms } from "../ui/term-class.ts";
 import type { SlowMotion } from "../store/index.ts";
 import { slowMotionText as text } from "./slow-motion.text.ts";
 
@@ -63,12 +64,13 @@ function reveal(row: HTMLElement, { offsetLeft, offsetWidth }: HTMLElement): voi
 }
 
 function StepIcon({ step: { kind, changes, messages, write, timedOut } }: { step: ReplayStep }) {
+  const colorTerms = useColorTerms();
   if (timedOut !== undefined) return <Icon name="clock" />;
   if (kind === "gap") return <StatusGlyph status="unknown" />;
   if (kind === "role") return <StatusGlyph status={changes[0]?.status ?? "unknown"} />;
   if (write !== undefined) {
     const sent = cssColor(kindStyle("append-entries").color);
-    const style = { "--term": termColor(write.term), "--sent": sent };
+    const style = { "--term": termColor(write.term, colorTerms), "--sent": sent };
     return <i className={`step-mark step-${write.phase}`} style={style as CSSProperties} />;
   }
   const vote = messages[0]?.vote;

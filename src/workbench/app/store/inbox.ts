@@ -44,6 +44,7 @@ import { LateFrames } from "./late-frames.ts";
 import { Publisher } from "./publisher.ts";
 import { requestNotes } from "./request-notes.ts";
 import type { SourceClock } from "./source-clock.ts";
+import { TermColors } from "./term-colors.ts";
 import type { AppStore } from "./app-store.ts";
 
 /** Receives each message that was understood. */
@@ -79,6 +80,7 @@ export class Inbox implements Sink {
   readonly findings: StreamFindings;
   readonly timers = new ElectionTimers();
   readonly frames = new KeptFrames();
+  readonly termColors = new TermColors();
   /** A second listener that gets every frame, to record it. The inbox keeps only the newest. */
   tap: Tap | undefined;
   readonly #intake: Intake<SourceStatus>;
@@ -115,6 +117,7 @@ export class Inbox implements Sink {
       onChange: (change) => {
         this.#addChange(change);
         this.#addRequests(change);
+        this.termColors.onChange(change, this.#observer.known);
       },
       afterMessage: (message, at) => this.#afterMessage(message, at),
     };

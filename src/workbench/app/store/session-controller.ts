@@ -138,6 +138,7 @@ export class SessionController {
       findings: inbox.findings,
       timers: inbox.timers,
       frames: inbox.frames,
+      colorTerms: inbox.termColors.colorTerms,
       ...(rules && { brokenRules: rules.found, testFaults: rules.testFaults, ruleWatch: rules }),
       playheadTime: () => opened.now(),
       liveTime: () => opened.now(),

@@ -8,6 +8,7 @@ import type { ElectionTimers, Explanations, Problems } from "../../core/stream/o
 import type { RecordingEntry } from "../../core/stream/recording/index.ts";
 import type { ClusterExporters, Tap } from "../sources/index.ts";
 import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
+import type { ColorTerms } from "../../../viewer/core/picture/theme/index.ts";
 import type { Attachments } from "./attachments.ts";
 import type { SessionLogs } from "./session-logs.ts";
 import type { PlaybackControls } from "./simulation-view.ts";
@@ -76,6 +77,8 @@ export interface Session extends SourceExtras {
   readonly frames?: KeptFrames;
   /** The election timers that the source reports. It grows in place. */
   readonly timers?: ElectionTimers;
+  /** The colour that each reported term has got. It grows in place. */
+  readonly colorTerms?: ColorTerms;
   /** Violations of Raft's rules found in the messages, oldest first. It grows in place. */
   readonly brokenRules?: readonly Violation[];
   /** Faults that a test injected, oldest first. It grows in place. */

@@ -9,6 +9,7 @@ type OnTop = Pick<
   | "selected"
   | "selectedLink"
   | "hiddenKinds"
+  | "colorTerms"
   | "greyed"
   | "isLastKnown"
   | "isDemo"

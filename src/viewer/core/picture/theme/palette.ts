@@ -61,7 +61,8 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
  * with the playground's styles. None is gold, blue or pink, which belong to the roles. Terms
  * that meet in Figures 7 and 8 of the paper differ in hue, and grey, which means down, comes last.
  */
-const TERM_COLORS = "#a596f2 #b5d65a #4aa596 #d1917d #e6b8f8 #88a644 #b38c5c #a39d94".split(" ");
+export const TERM_COLORS: readonly string[] =
+  "#a596f2 #b5d65a #4aa596 #d1917d #e6b8f8 #88a644 #b38c5c #a39d94".split(" ");
 
 /** The opacity of a term's colour where the members agree. */
 export const TERM_TINT = 0.3;
@@ -69,9 +70,13 @@ export const TERM_TINT = 0.3;
 /** The opacity of a term's colour in a committed entry, which must look filled even in grey. */
 export const ENTRY_FILL: Readonly<Record<ThemeName, number>> = { light: 0.65, dark: 0.48 };
 
+/** Maps a term to the one whose colour it has, which differs if its own was taken. */
+export type ColorTerms = ReadonlyMap<number, number>;
+
 /** The full colour of a term. The text on it always has the light theme's ink. */
-export function termColor(term: number): string {
-  return TERM_COLORS[(term - 1) % TERM_COLORS.length] ?? PALETTES.light.line;
+export function termColor(term: number, colorTerms?: ColorTerms): string {
+  const colorTerm = colorTerms?.get(term) ?? term;
+  return TERM_COLORS[(colorTerm - 1) % TERM_COLORS.length] ?? PALETTES.light.line;
 }
 
 /** The colour of a leader's disc, in both themes. */

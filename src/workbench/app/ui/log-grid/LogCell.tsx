@@ -1,6 +1,6 @@
 /** A cell of the log grid: what one member's log holds at one index. */
 import type { ComponentProps } from "react";
-import { termClass } from "../term-class.ts";
+import { termClass, useColorTerms } from "../term-class.ts";
 import { type CellLook, serialTag } from "./cell-look.ts";
 
 const NO_ENTRY: Partial<Record<CellLook["state"], string>> = {
@@ -17,9 +17,10 @@ export function LogCell({
   ...rest
 }: { look: CellLook } & ComponentProps<"span">) {
   const { state, term, replaced, serial } = look;
+  const colorTerms = useColorTerms();
+  const color = term === undefined ? "unknown" : termClass(look.colorTerm ?? term, colorTerms);
   const classes = [
-    NO_ENTRY[state] ??
-      `entry-cell ${state} ${term === undefined ? "unknown" : termClass(look.colorTerm ?? term)}`,
+    NO_ENTRY[state] ?? `entry-cell ${state} ${color}`,
     look.isCommitIndex && "commit",
     Math.max(term ?? 0, replaced ?? 0) > 9 && !look.replacedLetter && "long-term",
     look.isSeveral && "several",
@@ -37,7 +38,7 @@ export function LogCell({
       {serial !== undefined && <i className="log-serial" data-serial={serialTag(serial)} />}
       {replaced !== undefined && (
         <s
-          className={`log-badge ${termClass(replaced)}`}
+          className={`log-badge ${termClass(replaced, colorTerms)}`}
           data-term={look.replacedLetter ?? replaced}
         />
       )}

@@ -19,7 +19,7 @@ export interface CellLook extends SerialMarks {
     | "unseen";
   /** Undefined for an entry whose term wasn't seen. */
   readonly term?: number | undefined;
-  /** The term whose colour the entry borrows, because a newer one in view has its own. */
+  /** The entry's own term, which colours a copy that is stored under another. */
   readonly colorTerm?: number | undefined;
   /** The term of the entry that was overwritten here. */
   readonly replaced?: number | undefined;
