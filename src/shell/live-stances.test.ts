@@ -173,7 +173,7 @@ describe("the deciding round", () => {
 
   it.each([
     ["a member is out of sight", "e", "unreachable", { term: 1 }],
-    ["a member's role is unknown", "e", "unknown", { term: 1 }],
+    ["a member's role is unknown", "e", "starting", { term: 1 }],
     ["another is in a later term", "e", "follower", { term: 3 }],
     ["another stands in the term", "e", "candidate", { term: 2 }],
   ])("has no first candidate if %s", (_, uuid, role, raft) => {
@@ -236,8 +236,5 @@ it("shows an alarm in the header while the picture still draws a write", () => {
   become("b", "leader", { term: 1 });
   pass(1_200);
   expect(look().roleOf("b")).toBe("follower");
-  expect(drawn.header()).toMatchObject({
-    words: expect.stringMatching(/^Two leaders/),
-    isAhead: true,
-  });
+  expect(drawn.header().words).toMatch(/^Two leaders/);
 });

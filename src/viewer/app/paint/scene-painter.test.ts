@@ -59,7 +59,7 @@ function sceneOf({ nodes, edges, packets, sweep, theme, radius, eventLog }: Seen
       x: Float32Array.from(nodes, ({ x }) => x),
       y: Float32Array.from(nodes, ({ y }) => y),
       status: Uint8Array.from(nodes, ({ statusCode: status }) => status),
-      flags: Uint8Array.from(nodes, ({ marks }) => marks),
+      flags: Uint16Array.from(nodes, ({ marks }) => marks),
       name: nodes.map((_, i) => `node-${i}`),
       radii: new Float32Array(nodes.length).fill(radius),
       reach: new Float32Array(nodes.length).fill(radius + 1),

@@ -22,15 +22,15 @@ export class TallyJudge {
 
   read(state: AppState, now: number, { truth, delayMs }: PlayedLecture): void {
     if (truth.votes === undefined) return;
-    for (const { tally, campaign } of votesInView(state).counts) {
+    for (const tally of votesInView(state).tallies) {
       this.seen.add(JSON.stringify(tally));
-      const reading = { tally, isPreVote: campaign.isPreVote, now };
+      const reading = { tally, isPreVote: tally.isPreVote === true, now };
       for (const fault of faultsOfTally(reading, truth, delayMs)) {
         this.faults.add(`${tally.candidate} in term ${tally.term}, ${tally.text}: ${fault}`);
       }
     }
 
-    if (votesInView(state).counts.length === 0) return;
+    if (votesInView(state).tallies.length === 0) return;
     const failure = failureInView(state, { since: -Infinity, wonTerm: 0, apart: [] });
     if (failure && !hasHappened(failure, truth, now)) {
       this.faults.add(`no round failed like this: ${JSON.stringify(failure)}`);

@@ -129,8 +129,8 @@ export class LiveOrder implements Plans {
       return;
     }
 
-    if (after?.role === "leader" && before?.role === "candidate")
-      this.#hurryTo(after.uuid, seq, at);
+    const isWin = after?.role === "leader" && before?.role === "candidate";
+    if (isWin) this.#hurryTo(after.uuid, seq, at);
     if (after?.role === "candidate") this.#stoodAt = at;
     if (before && after) this.#elections.addChange(seq, at, before, after);
 
