@@ -63,7 +63,14 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
 
   // A frame just before a sign of life has no tally either, so wait until all of them are read.
   const last = nodechange("update", { uuid: FIRST, raft: { term: 2, stored: "x = 4" } });
-  exporter.send(...TWO_SECONDS, ...TWO_SECONDS, ...TWO_SECONDS, last);
+  exporter.send(
+    ...TWO_SECONDS,
+    ...TWO_SECONDS,
+    ...TWO_SECONDS,
+    ...TWO_SECONDS,
+    ...TWO_SECONDS,
+    last,
+  );
   await expect.poll(plates).toEqual(expect.arrayContaining(["x = 3", "x = 4"]));
   expect(await plates()).not.toContain("3 of 5 votes");
 });

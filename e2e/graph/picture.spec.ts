@@ -310,7 +310,7 @@ test("the legend has room for all that an election draws, and keeps it", async (
   await raftglass.complete();
   await clock.stop();
   const kinds = ["request-vote", "vote-granted", "vote-refused", "append-entries"];
-  exporter.send(...heartbeats(), ...kinds.map((kind) => event(SECOND, THIRD, kind)));
+  exporter.send(...heartbeats(), ...kinds.map((kind) => event(SECOND, THIRD, kind)), later(400));
 
   for (const name of [
     "request-vote",

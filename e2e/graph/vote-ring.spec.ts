@@ -10,7 +10,7 @@ test.use({ colorScheme: "light" });
 
 /** The colours of the light theme that a ring has. */
 const SIGNS: Readonly<Record<string, string>> = {
-  "162,58,120": "granted",
+  "0,122,85": "granted",
   "255,255,255": "refused",
   "29,33,41": "notch",
 };
@@ -102,6 +102,7 @@ for (const hasExtensions of [true, false]) {
       );
 
       exporter.send(votes.refuse(3, 2), votes.refuse(5, 2), votes.refuse(2, 3), ...votes.wait());
+      exporter.send(...votes.wait());
       await expect.poll(() => ringOf(raftglass, 2)).toBe("granted granted open | refused refused");
       await expect.poll(() => ringOf(raftglass, 3)).toBe("granted granted open | open refused");
       await expect(spoken(page)).toContainText("node-3: 2 of 5 votes, 1 refused");

@@ -140,7 +140,7 @@ test("what nobody confirms any more is called last known", async ({
   // Whether it lasted through the silence is not known, so it is counted anew.
   exporter.send(later(2_100), ...votes());
   await expect(headline).toHaveText("No leader for 2 s or longer");
-  exporter.send(leads);
+  exporter.send(leads, later(2_000), KEEP_ALIVE);
   await expect(raftglass.health).toContainText("node-2 leads");
 });
 

@@ -63,7 +63,7 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   await expect(steps(page).last()).toContainText(incidentsText.now);
   exporter.send(...captured(20_000, 24_000));
   await expect(steps(page).nth(1)).toContainText("node-3 starts an election");
-  await expect(raftglass.health).toContainText("4 nodes are asking for votes");
+  await expect(raftglass.health).toContainText("node-3 is asking for votes");
   exporter.send(...captured(24_000, 29_000));
   await expect(steps(page).last()).toContainText(toldStep("node-3", { shownBy: "change" }));
   await expect(titles(page).first()).toHaveText("No leader for 8.2 s");
@@ -142,8 +142,9 @@ test("keys walk through the cards, and the focus stays when one opens or closes"
   await clock.stop();
   exporter.send(event(first, second, "timeout-now"), nodechange("update", node(1, "follower")));
   exporter.send(event(second, first, "request-vote"), event(first, second, "request-vote-reply"));
+  exporter.send(later(300));
   await expect(raftglass.health).toContainText("No leader");
-  exporter.send(later(100), nodechange("update", node(2, "leader")), later(200));
+  exporter.send(nodechange("update", node(2, "leader")), later(2_400));
   await expect(titles(page)).toHaveText(["Lead handed over"]);
   await expect(cardList(page)).toContainText(`${toldHandover("node-1", "node-2")}.`);
 

@@ -115,6 +115,14 @@ describe("a vote", () => {
     expect(labels.find(({ node }) => node === 2)?.detail).toBe("voted for b");
   });
 
+  it("that was refused stays under the voter's name after the win", () => {
+    const { ask, become, film } = afterCrash();
+    ask("b", 2, { c: false, d: true, e: true });
+    become("b", "leader", { term: 2 });
+    const seen = film(9_000, ({ scene }) => scene.labels.find(({ node }) => node === 2)!.detail);
+    expect(seen).toEqual(["follower", "refused b", "follower"]);
+  });
+
   it("is told to screen readers at the true moment", () => {
     const { elect, page, look } = watch();
     elect();

@@ -96,7 +96,7 @@ it.each(["simulation", "my-raft"])(
     stand(2);
     answer("c", YES);
     expect(read(page).texts).toEqual(["2 votes seen"]);
-    expect(read(page).sentence).toMatch(/b asked first in term 2\.$/);
+    expect(read(page).sentence).toMatch(/b is asking for votes\.$/);
   },
 );
 

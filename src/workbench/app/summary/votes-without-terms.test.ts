@@ -46,9 +46,7 @@ describe.each(["nothing", "nodes", "events"])("with terms on %s", (where) => {
     grant("c");
     ask("b", "ade", ofEvent(2));
     pass(3_000);
-    expect(sentence()).toMatch(
-      /^a went down\. b (is asking for votes|asked first in term 2), and needs 3/,
-    );
+    expect(sentence()).toBe("a went down. b is asking for votes, and needs 3.");
   });
 
   it("counts a vote that comes after everybody was asked again", () => {
