@@ -23,7 +23,8 @@ export function withHealing(
   const { until = now, sides = [], confidence } = cut;
   const lead = confidence === "proven" ? text.hasHealed : text.getAcross;
   const isElected = (usual.claims?.election?.at ?? -Infinity) >= until;
-  const isSettling = now - until < SHORTEST_READING_MS && claimants.length > 0;
+  const isRunning = state.time?.playing ?? true;
+  const isSettling = isRunning && now - until < SHORTEST_READING_MS && claimants.length > 0;
   if (!isSettling || usual.votes || isElected) {
     return { ...usual, lead: `${lead} ${usual.lead}` };
   }
