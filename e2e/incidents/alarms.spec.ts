@@ -212,7 +212,7 @@ test("the open card counts the same seconds as the header", async ({
 
   await expect(
     page.getByRole("list", { name: incidentsText.list }).getByRole("heading"),
-  ).toHaveText([/^No leader for ([2-9]|\d\d) s$/]);
+  ).toHaveText([/^No leader for ([2-9]|\d\d) s or longer$/]);
   const seconds = await page.evaluate(() => [...window.seconds]);
   expect(seconds.filter((pair) => new Set(pair.split(", ")).size !== 1)).toEqual([]);
 });

@@ -1,4 +1,9 @@
-/** Holds what a viewer is told against the truth of a scene. */
+/**
+ * Holds what a viewer is told against the truth of a scene. Two things are excused, since no viewer
+ * could know better:
+ * - Without heartbeats, a list is believed.
+ * - A member of which the stream shows nothing may be called silent, but not down.
+ */
 import { hasElection, isOwn } from "./habits.ts";
 import type { Scene } from "./scene.ts";
 import type { Look, Told } from "./watch.ts";
@@ -59,7 +64,8 @@ function* findFalse(scene: Scene, { sound, last }: Looks, told: Told): Generator
   const isMisled = last.leaders.some((each) => each !== leader);
   if (isMisled && showsLoss(scene)) yield falsely("a wrong leader", last.text);
 
-  for (const look of [sound, dead.length === 0 ? last : undefined]) {
+  const isSoundAgain = dead.length === 0 && !missesOnlyUnseen(scene, last);
+  for (const look of [sound, isSoundAgain ? last : undefined]) {
     if (look?.code === 4 || look?.alarms.length) {
       yield falsely("an alarm on a sound cluster", look.alarms[0] ?? look.text);
     }
@@ -80,18 +86,30 @@ function* findFalse(scene: Scene, { sound, last }: Looks, told: Told): Generator
   }
 }
 
+/** Whether all that is said to be wrong is the silence of members that have sent nothing since they woke. */
+function missesOnlyUnseen({ sent, wokeAt }: Scene, { unwell, alarms }: Look): boolean {
+  const isUnseen = (member: string): boolean =>
+    wokeAt < Infinity &&
+    !sent.some((each) => each.at > wokeAt && "source" in each && each.source === member);
+  const areSilent = unwell.every(({ name, state }) => state.startsWith("silent") && isUnseen(name));
+  return alarms.length === 0 && unwell.length > 0 && areSilent;
+}
+
 function falsely(what: string, text: string): Mistake {
   return { mark: "false", what, text };
 }
 
-function findMistimed({ habits, faultAt, wonAt, leader }: Scene, told: Told): readonly Mistake[] {
+function findMistimed(scene: Scene, told: Told): readonly Mistake[] {
+  const { habits, faultAt, wonAt, leader, sent } = scene;
   if (leader === undefined) return [];
   const trueMs = hasElection(habits) ? wonAt - faultAt : 0;
+  const unlistedAt = sent.find(({ listed }) => listed["n0"] !== "leader")?.at ?? -Infinity;
+  const leastMs = habits.traffic === "none" ? Math.min(trueMs, wonAt - unlistedAt) : trueMs;
 
   return told.outages.flatMap(({ ms, bound, text }) => {
     // A card rounds seconds to one decimal.
     const slackMs = 2 * habits.beat + (ms < 1_000 ? 0 : 50);
-    const isTooShort = ms < trueMs - slackMs && bound !== "or longer";
+    const isTooShort = ms < leastMs - slackMs && bound !== "or longer";
     const isTooLong = ms > trueMs + slackMs && bound !== "or less";
     if (!isTooShort && !isTooLong) return [];
     const what = `an outage is too ${isTooShort ? "short" : "long"}`;

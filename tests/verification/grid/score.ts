@@ -49,7 +49,7 @@ export function figuresOf(outcomes: readonly Outcome[], isUsualGrid: boolean): r
   }));
 
   return [
-    { what: "false scenes", part: tally.false, whole, limit: atMost(15), aim: NONE },
+    { what: "false scenes", part: tally.false, whole, limit: atMost(1), aim: NONE },
     { what: "mute scenes", part: tally.mute, whole, limit: atMost(1), aim: NONE },
     ...answered,
   ];

@@ -12,6 +12,8 @@ export interface Look {
   /** The exit code of `status`: 0 for healthy, 3 for not known, 4 for wrong. */
   readonly code: number;
   readonly up: readonly string[];
+  /** The members that are not well, each with the words for its state. */
+  readonly unwell: readonly { readonly name: string; readonly state: string }[];
   readonly alarms: readonly string[];
   readonly text: string;
 }
@@ -59,7 +61,8 @@ export function watch(frames: readonly Frame[], times: readonly number[]): Told 
     const well = answer.members.filter(({ isWell }) => isWell).map(({ name }) => name);
     const up = well.filter((name) => !report.unheard?.includes(name));
     const alarms = monitor.get().active.map(({ type }) => `the alarm ${type}`);
-    return { leaders, code, up, alarms, text: sentence };
+    const unwell = answer.members.filter(({ isWell }) => !isWell);
+    return { leaders, code, up, unwell, alarms, text: sentence };
   });
 
   const cards = shownIn(page).cards.map(({ text }) => text);

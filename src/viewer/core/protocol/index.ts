@@ -77,6 +77,7 @@ export {
   electionKindOf,
   preVoteKindOf,
   isVoteGranted,
+  mentionsVote,
   readsAsReply,
   usualKindOf,
 } from "./votes.ts";

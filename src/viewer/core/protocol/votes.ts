@@ -22,6 +22,14 @@ export function electionKindOf(details: string): ElectionKind | undefined {
   return kind === "request-vote" ? "request" : kind === "request-vote-reply" ? "reply" : undefined;
 }
 
+/** Matches `MsgVoteResp`, but not `voter-ack`. */
+const VOTE = /[Vv]ote(?!rs?(?![a-z]))|VOTE(?!RS?(?![A-Z]))/;
+
+/** Whether a message belongs to an election, even if its name doesn't say what it does there. */
+export function mentionsVote(details: string): boolean {
+  return VOTE.test(details);
+}
+
 /**
  * Whether a message with these `details` is drawn as a reply. Unlike `isReply`, it also accepts
  * other spellings of known replies.

@@ -42,12 +42,12 @@ it.each([0.2, 1, 28])("takes one daemon's two updates, %d ms apart, for one chan
   });
 });
 
-it("sees no second claim in any exporter's updates of one instant", () => {
-  expect(handover("follower", 0.2)).toMatchObject({ winner: "b", stillClaimed: undefined });
+it.each([0.2, 28])("sees no second claim in any exporter's updates, %d ms apart", (gapMs) => {
+  expect(handover("follower", gapMs)).toMatchObject({ winner: "b", stillClaimed: undefined });
 });
 
 it.each([
-  ["follower", 28],
+  ["follower", 300],
   ["current|follower", 2_000],
 ])("still tells of two leaders if a is %s, and they last %d ms", (state, gapMs) => {
   expect(handover(state, gapMs)).toMatchObject({ stillClaimed: "c", incidents: ["two-leaders"] });

@@ -109,7 +109,9 @@ it("doesn't say that the members vote again once the last candidate has given up
   expect(sentence()).toContain("The members vote again");
   change("update", "b", "follower");
   pass(100);
-  expect(sentence()).toBe("No leader for …. a went down. No winner after 1 round of voting.");
+  expect(sentence()).toBe(
+    "No leader for … or longer. a went down. No winner after 1 round of voting.",
+  );
 });
 
 it("names the new majority as soon as a learner is promoted", () => {

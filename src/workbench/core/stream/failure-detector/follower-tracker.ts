@@ -106,6 +106,7 @@ class Follower {
 }
 
 export class FollowerTracker {
+  hasCalled = false;
   /** The followers that are up. */
   readonly #followers = new Map<string, Follower>();
   readonly #kinds = new Map<InboundKind["name"], InboundKind>();
@@ -142,11 +143,11 @@ export class FollowerTracker {
     if (follower !== undefined) follower.wasUnreachable = true;
   }
 
-  /** Whether this leader has sent calls of that kind. */
-  isCall(event: EventMessage): boolean {
+  /** Whether this leader has sent calls of that kind to any member but this one. */
+  callsOthersLike(event: EventMessage, member: string): boolean {
     const name = this.#callNames.of(this.#ownCalls.of(event));
-    for (const { calls } of this.#followers.values()) {
-      if (calls.some((call) => call.name === name)) return true;
+    for (const [uuid, { calls }] of this.#followers) {
+      if (uuid !== member && calls.some((call) => call.name === name)) return true;
     }
     return false;
   }
@@ -156,6 +157,7 @@ export class FollowerTracker {
     if (follower === undefined) return;
 
     this.#at = at;
+    this.hasCalled = true;
     const name = this.#ownCalls.learn(event, event.target);
     const call = follower.noteCall(this.#callNames.of(name), at);
     for (const series of follower.series) series.expectReply(call);

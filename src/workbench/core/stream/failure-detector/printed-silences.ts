@@ -17,7 +17,7 @@ import {
 } from "../../../../viewer/core/protocol/index.ts";
 import type { ContactTable } from "./contact-table.ts";
 import { EVIDENCE_MS } from "./interval-estimator.ts";
-import { LEADER_SILENCE } from "./silence-rules.ts";
+import { LEADER_SILENCE } from "./last-call.ts";
 
 /** The most that one pause adds to `#busyMs`. During a pause, members have nothing to answer. */
 const STEP_MS = 1_000;
