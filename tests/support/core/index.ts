@@ -1,6 +1,6 @@
 export { CAPTURE, captureFrames } from "./capture.ts";
 export { seededRandom } from "./seeded-random.ts";
-export { anyMessage } from "./messages.ts";
+export { anyMessage, anyValidMessage } from "./messages.ts";
 export { mutatedBytes, mutatedJson } from "./mutation.ts";
 export { decodeHostileFrames, prototypes } from "./hostile-frames.ts";
 export { createClusterFixture } from "./cluster-fixture.ts";

@@ -1,10 +1,11 @@
 /** Generates messages for property tests: all that an exporter may send, hostile ones too. */
 import * as fc from "fast-check";
-import type {
-  EventMessage,
-  Message,
-  NodeReport,
-  StateMessage,
+import {
+  type EventMessage,
+  type Message,
+  type NodeReport,
+  type StateMessage,
+  findSharedUuid,
 } from "../../../src/viewer/core/protocol/index.ts";
 
 /** Few, so that messages meet; and among them those that break maps made of objects. */
@@ -105,6 +106,11 @@ export const anyMessage: fc.Arbitrary<Message> = fc
     { weight: 3, arbitrary: event },
   )
   .map((message) => without(message) as Message);
+
+/** Those of which nothing is refused: no list gives one uuid to two nodes. */
+export const anyValidMessage: fc.Arbitrary<Message> = anyMessage.filter(
+  (message) => message.type !== "state" || findSharedUuid(message.nodes) === undefined,
+);
 
 /** What an exporter sends each idle second. After one of these, a silence is a fault. */
 export function keepAlive(uuid: string): Message {

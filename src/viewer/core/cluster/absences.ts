@@ -16,7 +16,7 @@ import {
   isLearner,
   isUnreachable,
 } from "./cluster-node.ts";
-import type { Cluster } from "./cluster.ts";
+import { type Cluster, JUDGED_NODES_LIMIT } from "./cluster.ts";
 import { withoutRole } from "./unreported-leader.ts";
 import {
   hasMajority,
@@ -29,8 +29,6 @@ import {
 type CountedNodes = Pick<Cluster, "nodes" | "counts">;
 
 const NONE: readonly ClusterNode[] = [];
-/** Absences are not evaluated in larger clusters, because that reads every node. */
-const NODES_LIMIT = 200;
 
 /**
  * Returns the node's absence after a report, or undefined if it is not absent. A new one begins at
@@ -52,7 +50,7 @@ export function absenceAfter(
 
 /** The absent leader that has no successor yet. */
 export function lastLeaderOf({ nodes, counts }: CountedNodes): ClusterNode | undefined {
-  if (counts.lastLeaders === 0 || nodes.size > NODES_LIMIT) return undefined;
+  if (counts.lastLeaders === 0 || nodes.size > JUDGED_NODES_LIMIT) return undefined;
   return [...nodes.values()].find(({ absence, isStale }) => !isStale && absence?.isLastLeader);
 }
 
@@ -60,7 +58,7 @@ export function lastLeaderOf({ nodes, counts }: CountedNodes): ClusterNode | und
 export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly ClusterNode[] {
   const { nodes, counts } = cluster;
   const { absent, leftBehind, lastLeaders, leaders, doubted } = counts;
-  if (absent + doubted === 0 || nodes.size > NODES_LIMIT) return NONE;
+  if (absent + doubted === 0 || nodes.size > JUDGED_NODES_LIMIT) return NONE;
 
   // The visible voters can rule a leader out only if it would need one of them.
   if (hasMajority(counts) === "no" || mayHaveUnseenMajority(counts)) {

@@ -82,6 +82,8 @@ export const EMPTY_CLUSTER: Cluster = {
 export const CLUSTER_LIMIT = 20_000;
 export const GHOST_LIMIT = 2_000;
 export const REMOVED_LIMIT = 16;
+/** Health and silence are not judged in larger clusters, because each check reads every node. */
+export const JUDGED_NODES_LIMIT = 1_000;
 /** Larger clusters are not read as daemons' own views: that work grows with the square of the nodes. */
 export const LOCAL_VIEW_NODES_LIMIT = 64;
 

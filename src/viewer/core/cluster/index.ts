@@ -19,6 +19,7 @@ export {
 } from "./cluster-node.ts";
 export {
   CLUSTER_LIMIT,
+  JUDGED_NODES_LIMIT,
   LOCAL_VIEW_NODES_LIMIT,
   type ClusterChange,
   type KnownNodes,

@@ -32,6 +32,7 @@ import { readOrigin } from "./origin.ts";
 import { raftFacts } from "./raft-facts.ts";
 import { finite, typeNameOf, ownField, optionalText } from "./read-field.ts";
 import type { DecodeError, RefusalReason, Refuse } from "./refusal.ts";
+import { findSharedUuid } from "./shared-uuid.ts";
 import { readUuid } from "./uuid.ts";
 
 /** The most nodes in one `state`. */
@@ -282,6 +283,13 @@ function decodeState(
     const sentence = (): string =>
       `${errors.unlisted} more problems in the nodes of this state are not listed.`;
     errors.refusals.push(refuse("wrong-shape", sentence, json));
+  }
+
+  const shared = findSharedUuid(nodes);
+  if (shared !== undefined) {
+    const sentence = (): string =>
+      `The state gives the uuid "${displayText(shared, 60)}" to nodes that differ; they are shown as one.`;
+    errors.refusals.push(refuse("shared-uuid", sentence, json));
   }
 
   // An unreadable state must not empty the picture.

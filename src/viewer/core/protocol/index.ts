@@ -134,3 +134,4 @@ export {
 } from "./times.ts";
 export { RAFT_WORDS, TOO_LONG, namesFailure } from "./details-proof.ts";
 export { CommandHasher, isHashed, keysOfCommand } from "./command-hash.ts";
+export { findSharedUuid } from "./shared-uuid.ts";

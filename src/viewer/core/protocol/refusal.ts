@@ -15,7 +15,8 @@ export type RefusalReason =
   | "batch-too-long"
   | "too-many-nodes"
   | "too-many-names"
-  | "two-roles";
+  | "two-roles"
+  | "shared-uuid";
 
 /** A frame or message that could not be decoded: counted and listed, never thrown. */
 export interface DecodeError {

@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
-import { CAPTURE, anyMessage, captureFrames } from "../../../../tests/support/core/index.ts";
+import { CAPTURE, anyValidMessage, captureFrames } from "../../../../tests/support/core/index.ts";
 import { decode } from "./decode.ts";
 import { type Dialect, encode } from "./encode.ts";
 
 describe.each<Dialect>(["spec", "go"])("the %s dialect", (dialect) => {
   it("is read as it was written: decode(encode(m)) is m", { tags: "long" }, async () => {
     await fc.assert(
-      fc.property(anyMessage, (message) => {
+      fc.property(anyValidMessage, (message) => {
         expect(decode(encode(message, dialect))).toEqual([{ ok: true, value: message }]);
       }),
       { numRuns: 2_000 },
@@ -16,7 +16,7 @@ describe.each<Dialect>(["spec", "go"])("the %s dialect", (dialect) => {
 
   it("is read from a batch as one by one", async () => {
     await fc.assert(
-      fc.property(fc.array(anyMessage, { maxLength: 8 }), (messages) => {
+      fc.property(fc.array(anyValidMessage, { maxLength: 8 }), (messages) => {
         const wire = `[${messages.map((message) => encode(message, dialect)).join(",")}]`;
         expect(decode(wire)).toEqual(messages.map((value) => ({ ok: true, value })));
       }),

@@ -171,6 +171,7 @@ export class StreamFindings {
       for (const report of message.type === "state" ? message.nodes : [message.node]) {
         for (const detector of this.#all) detector.onReport?.(report);
       }
+      if (message.type === "state") for (const detector of this.#all) detector.onList?.(message);
 
       // News of who reaches whom may begin or end a partition.
       if (message.type === "state" && (message.origin?.reach ?? message.origin?.cuts)) {

@@ -36,3 +36,4 @@ export {
   sentenceAfter,
 } from "./reasons.ts";
 export { noLeaderText, noLeaderTextOf } from "./no-leader-text.ts";
+export { TOO_MANY_MEMBERS } from "./listed-rivals.ts";

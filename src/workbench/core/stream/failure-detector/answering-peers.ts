@@ -6,6 +6,7 @@
 import {
   type InterpretedChange,
   type KnownNodes,
+  JUDGED_NODES_LIMIT,
   isLeading,
 } from "../../../../viewer/core/cluster/index.ts";
 import {
@@ -34,7 +35,8 @@ export function findAnsweringPeer(
   if (!originTraits(origin).showsRealCalls) return undefined;
 
   // The detector doesn't follow large clusters, in which only the protocol's own replies count.
-  const answers = detector.isTracking ? isTrackedAnswer(event, detector) : isReplyToLeader(event);
+  const isTracked = nodes.size <= JUDGED_NODES_LIMIT;
+  const answers = isTracked ? isTrackedAnswer(event, detector) : isReplyToLeader(event);
   if (!answers) return undefined;
 
   const node = { uuid: source, state: "follower" };

@@ -3,6 +3,7 @@ import type { Instant } from "../../../../viewer/core/base/index.ts";
 import {
   type ClusterNode,
   type KnownNodes,
+  JUDGED_NODES_LIMIT,
   isLeading,
 } from "../../../../viewer/core/cluster/index.ts";
 import {
@@ -26,18 +27,15 @@ export interface Challenger {
 
 export interface Evidence {
   readonly cluster: KnownNodes;
-  readonly contacts: Pick<ContactTable, "of" | "completeSince">;
+  readonly contacts: Pick<ContactTable, "of" | "callers" | "completeSince">;
   readonly at: Instant;
   readonly challenger?: Challenger | undefined;
   /** Whether the member replies to the leader's calls, under whatever name. */
   readonly answers: (member: string, leader: string) => boolean;
 }
 
-/** Nobody is judged in larger clusters, because each check reads every node. */
-const NODES_LIMIT = 100;
-
 export function isJudged({ nodes, origin }: KnownNodes): boolean {
-  return nodes.size <= NODES_LIMIT && originTraits(origin).hasMemberReports;
+  return nodes.size <= JUDGED_NODES_LIMIT && originTraits(origin).hasMemberReports;
 }
 
 export function claimsToLead({ state = "" }: NodeReport): boolean {

@@ -359,11 +359,11 @@ describe("a silence is forgotten", () => {
     expect(status().kind).toBe("unknown");
   });
 
-  it("when the cluster grows beyond 64 members", () => {
+  it("when the cluster grows beyond 1,000 members", () => {
     const { report, status } = after(8, ONLY_B);
-    for (let member = 4; member <= 64; member++) report(`n${member}`, "follower");
+    for (let member = 4; member <= 1_000; member++) report(`n${member}`, "follower");
     expect(status().kind).toBe("suspected");
-    report("n65", "follower");
+    report("n1001", "follower");
     expect(status().kind).toBe("unknown");
   });
 });
@@ -468,25 +468,27 @@ describe("a tracker", () => {
 
   it("of a cluster that was too large begins again with the next list", () => {
     const { failureDetector, run, report } = watch();
-    for (let member = 4; member <= 65; member++) report(`n${member}`, "follower");
+    for (let member = 4; member <= 1_001; member++) report(`n${member}`, "follower");
     const nodes = [{ uuid: "a", state: "leader" }, { uuid: "b" }, { uuid: "c" }];
     failureDetector.read({ type: "state", nodes }, 0);
     expect(run(8, BOTH)).toBe("responding");
   });
 
-  it("doesn't begin again for a deletion, since members may have gone uncounted", () => {
+  it.each([
+    [6, "unknown"],
+    [7, "responding"],
+  ])("of 1,007 members, of which %i are deleted, finds a follower %s", (count, kind) => {
     const { failureDetector, run, report } = watch();
-    for (let member = 4; member <= 70; member++) report(`n${member}`, "follower");
+    for (let member = 4; member <= 1_007; member++) report(`n${member}`, "follower");
 
-    for (let member = 4; member <= 10; member++) {
+    for (let member = 4; member < 4 + count; member++) {
       failureDetector.read(
         { type: "nodechange", action: "delete", node: { uuid: `n${member}` } },
         0,
       );
     }
 
-    report("a", "leader");
-    expect(run(8, BOTH)).toBe("unknown");
+    expect(run(8, BOTH)).toBe(kind);
   });
 });
 

@@ -15,7 +15,7 @@
  * An *alarm* tells users that the follower has failed. A *doubt* only withholds "healthy".
  */
 import { EVIDENCE_MS } from "./interval-estimator.ts";
-import { type InboundKind, type MessageSeries, POOL } from "./message-series.ts";
+import { type InboundKind, type MessageSeries, POOL, surveyOf } from "./message-series.ts";
 import { mayBeRewording } from "./own-names.ts";
 import { REPLY_RATE, ROUND_MS, type ReplyCounter, combineCounters } from "./reply-counter.ts";
 
@@ -98,12 +98,12 @@ function silenceBehindRequests({ kind, calls, heardAt }: MessageSeries): boolean
     if (unanswered === missed || !isStale(counter, heardAt)) return false;
     if (received < REPLIES.forAlarm) return false;
     if (received < NEARLY_ALL * (expected + missed - unanswered)) return false;
-    return kind.series.some(
-      (other) =>
-        other.heardAt > (heardAt + expectedAt) / 2 &&
-        answeredAmong([call], other).length > 0 &&
-        isResponding(other),
+    const answeredAt = surveyOf(kind, `answered ${call}`, () =>
+      newestOf(
+        kind.series.filter((each) => answeredAmong([call], each).length > 0 && isResponding(each)),
+      ),
     );
+    return answeredAt > (heardAt + expectedAt) / 2;
   };
   return calls.some(isMissed);
 }
@@ -116,25 +116,16 @@ function silenceAtCalls(series: MessageSeries): FollowerStatus {
   if (!calls.some((each) => isOverdue(each, heardAt))) return UNKNOWN;
 
   const missed = calls.filter((each) => isOverdue(each, heardAt)).map(({ call }) => call);
-  // Only a kind of call that has had replies is expected to get one. Heartbeats often get none.
-  const named = missed.filter((call) => call === kind.repliesTo);
-  const isNamed = named.length > 0;
-  const repliers = kind.series.filter((each) =>
-    isNamed ? answersItsCall(each) : answeredAmong(missed, each).length > 0,
-  );
-  if (repliers.length === 0) return UNKNOWN;
+  const usual = surveyOf(kind, JSON.stringify(missed), () => findUsualReplies(kind, missed));
+  if (usual === undefined) return UNKNOWN;
 
-  const due = new Set(isNamed ? named : repliers.flatMap((each) => answeredAmong(missed, each)));
-  const counterOf = (each: MessageSeries): ReplyCounter =>
-    combineCounters(each.calls.filter(({ call }) => due.has(call)));
-  const counter = counterOf(series);
-
-  const isSample = !repliers.some((each) => counterOf(each).isReliable(0));
+  const { due, isSample } = usual;
+  const counter = counterOf(series, due);
   // A sample's rate is only an estimate, so its silence must be twice as long.
-  if (mayBeChance(counter.missed / (isSample ? 2 : 1), kind.series.map(counterOf))) return UNKNOWN;
+  if (mayBeChance(counter.missed / (isSample ? 2 : 1), usual.all)) return UNKNOWN;
 
   const midway = (counter.missedSince + counter.expectedAt) / 2;
-  const othersGoOn = repliers.some((each) => each.heardAt > midway);
+  const othersGoOn = usual.heardAt > midway;
 
   // Replies to any other call than a heartbeat may have ended with the writes.
   if (!othersGoOn && !(counter.isReliable(REPLIES.forAlarm) && keepsPace(counter, series))) {
@@ -142,10 +133,49 @@ function silenceAtCalls(series: MessageSeries): FollowerStatus {
   }
 
   if (isSample) return WEAKLY_SUSPECTED;
-  // One follower's requests may happen to have the pace of the calls. Those of two hardly do.
-  if (isNamed || repliers.length >= Math.min(2, kind.series.length)) return silenceOf(counter);
+  if (usual.areReplies) return silenceOf(counter);
+  return usual.mayBeReplies ? SUSPECTED : UNKNOWN;
+}
 
-  return repliers.some(answersOneKind) ? SUSPECTED : UNKNOWN;
+/** How the followers together answer some kinds of call, with messages of one kind. */
+interface UsualReplies {
+  /** Those of the calls that get a reply. */
+  readonly due: ReadonlySet<string>;
+  readonly all: ReplyCounter;
+  /** When any follower that answers them was last heard. */
+  readonly heardAt: number;
+  readonly isSample: boolean;
+  readonly areReplies: boolean;
+  readonly mayBeReplies: boolean;
+}
+
+/** Only a kind of call that has had replies is expected to get one. Heartbeats often get none. */
+function findUsualReplies(kind: InboundKind, calls: readonly string[]): UsualReplies | undefined {
+  const named = calls.filter((call) => call === kind.repliesTo);
+  const isNamed = named.length > 0;
+  const repliers = kind.series.filter((each) =>
+    isNamed ? answersItsCall(each) : answeredAmong(calls, each).length > 0,
+  );
+  if (repliers.length === 0) return undefined;
+
+  const due = new Set(isNamed ? named : repliers.flatMap((each) => answeredAmong(calls, each)));
+  return {
+    due,
+    all: combineCounters(kind.series.map((each) => counterOf(each, due))),
+    heardAt: newestOf(repliers),
+    isSample: !repliers.some((each) => counterOf(each, due).isReliable(0)),
+    // One follower's requests may happen to have the pace of the calls. Those of two hardly do.
+    areReplies: isNamed || repliers.length >= Math.min(2, kind.series.length),
+    mayBeReplies: repliers.some(answersOneKind),
+  };
+}
+
+function counterOf({ calls }: MessageSeries, names: ReadonlySet<string>): ReplyCounter {
+  return combineCounters(calls.filter(({ call }) => names.has(call)));
+}
+
+function newestOf(all: readonly MessageSeries[]): number {
+  return Math.max(...all.map(({ heardAt }) => heardAt));
 }
 
 /**
@@ -160,8 +190,10 @@ function silenceAtFirstCalls({ kind, calls, heardAt }: MessageSeries): FollowerS
   // The reply to the newest call may be on its way.
   const answersEach = ({ call, received, expected, missed }: ReplyCounter): boolean =>
     call === own.call && received >= MIN_ROUNDS && received === expected && missed <= 1;
-  const heard = kind.series.filter((each) => each.heardAt > -Infinity);
-  const isComplete = heard.length > 0 && heard.every((each) => each.calls.some(answersEach));
+  const isComplete = surveyOf(kind, "complete", () => {
+    const heard = kind.series.filter((each) => each.heardAt > -Infinity);
+    return heard.length > 0 && heard.every((each) => each.calls.some(answersEach));
+  });
   return isComplete ? WEAKLY_SUSPECTED : UNKNOWN;
 }
 
@@ -184,7 +216,9 @@ function answersOneKind({ calls, messages }: MessageSeries): boolean {
  */
 function silenceAtRounds({ kind, rounds, heardAt }: MessageSeries, at: number): FollowerStatus {
   if (!isOverdue(rounds, heardAt) || !hasRounds(kind)) return UNKNOWN;
-  const all = kind.series.map((each) => each.rounds);
+  const all = surveyOf(kind, "rounds", () =>
+    combineCounters(kind.series.map((each) => each.rounds)),
+  );
   // Rounds are shorter while a follower is missing from them, so they count half.
   if (mayBeChance(rounds.missed / 2, all)) return UNKNOWN;
   const silence = silenceOf(rounds);
@@ -200,7 +234,8 @@ function silenceInSample(series: MessageSeries): FollowerStatus {
   const { kind, calls, rounds, heardAt, messages, spanMs } = series;
   const counter = calls.find((each) => isOverdue(each, heardAt) && each.missedPauseMs <= ROUND_MS);
   if (counter === undefined || kind.repliesTo !== undefined) return UNKNOWN;
-  if (kind.series.length < 2 || !kind.series.every(mayBeSample)) return UNKNOWN;
+  const isSampled = surveyOf(kind, "sampled", () => kind.series.every(mayBeSample));
+  if (kind.series.length < 2 || !isSampled) return UNKNOWN;
 
   // Busy clients are heard in every round too, so this is only a doubt.
   if (isOverdue(rounds, heardAt)) return WEAKLY_SUSPECTED;
@@ -237,7 +272,11 @@ function mayBeSample(series: MessageSeries): boolean {
 }
 
 /** Whether followers send this kind together, and in reply to calls if the stream shows any. */
-function hasRounds({ series, repliesTo }: InboundKind): boolean {
+function hasRounds(kind: InboundKind): boolean {
+  return surveyOf(kind, "has rounds", () => findRounds(kind));
+}
+
+function findRounds({ series, repliesTo }: InboundKind): boolean {
   // A follower that sends alone is in every round, so it takes a second one.
   const regular = series.filter(({ rounds }) => rounds.isReliable(MIN_ROUNDS));
   const repliers = regular.filter(({ rounds }) => rounds.isReliable(REPLIES.forDoubt));
@@ -298,8 +337,7 @@ export function isOverdue(counter: ReplyCounter, reachedAt: number): boolean {
 }
 
 /** Whether an exporter that reports a sample of the replies may have left out so many in a row. */
-function mayBeChance(missed: number, all: readonly ReplyCounter[]): boolean {
-  const { expected, inTurn } = combineCounters(all);
+function mayBeChance(missed: number, { expected, inTurn }: ReplyCounter): boolean {
   return Math.max(0, 1 - inTurn / expected) ** missed > SIGNIFICANCE;
 }
 

@@ -119,6 +119,8 @@ export class FollowerTracker {
   #droppedAt = -Infinity;
   /** The time of the newest event. */
   #at = 0;
+  /** A counter has changed since the last `statusOf`, so the kinds' surveys are out of date. */
+  #hasChanged = false;
 
   constructor(followers: Iterable<string>) {
     for (const uuid of followers) this.add(uuid);
@@ -129,6 +131,7 @@ export class FollowerTracker {
     const follower = new Follower();
     for (const kind of this.#kinds.values()) follower.track(kind);
     this.#followers.set(uuid, follower);
+    this.#hasChanged = true;
   }
 
   remove(uuid: string): void {
@@ -136,6 +139,7 @@ export class FollowerTracker {
       series.kind.series.splice(series.kind.series.indexOf(series), 1);
     }
     this.#followers.delete(uuid);
+    this.#hasChanged = true;
   }
 
   noteUnreachable(uuid: string): void {
@@ -158,6 +162,7 @@ export class FollowerTracker {
 
     this.#at = at;
     this.hasCalled = true;
+    this.#hasChanged = true;
     const name = this.#ownCalls.learn(event, event.target);
     const call = follower.noteCall(this.#callNames.of(name), at);
     for (const series of follower.series) series.expectReply(call);
@@ -197,6 +202,7 @@ export class FollowerTracker {
     follower.noteReached(at);
     follower.wasUnreachable = false;
     this.#at = at;
+    this.#hasChanged = true;
   }
 
   statusOf(uuid: string): FollowerStatus {
@@ -206,6 +212,9 @@ export class FollowerTracker {
     if (isOverdue(failures, reachedAt)) {
       return { kind: "unresponsive", since: failures.missedSince };
     }
+
+    if (this.#hasChanged) for (const { surveys } of this.#kinds.values()) surveys.clear();
+    this.#hasChanged = false;
     return statusFrom(series, this.#at);
   }
 
@@ -230,6 +239,7 @@ export class FollowerTracker {
       mayBeLate: name !== POOL,
       series: [],
       roundAt: -Infinity,
+      surveys: new Map(),
     };
 
     this.#kinds.set(name, kind);

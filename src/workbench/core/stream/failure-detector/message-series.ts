@@ -28,6 +28,17 @@ export interface InboundKind {
   readonly series: MessageSeries[];
   /** When the newest round began in which followers sent it. */
   roundAt: number;
+  /** What `surveyOf` has found since the counters last changed. */
+  readonly surveys: Map<string, unknown>;
+}
+
+/**
+ * Answers a question about all followers once. Each silent one is compared with the others, which
+ * would otherwise take a time that grows with the square of their number.
+ */
+export function surveyOf<Answer>(kind: InboundKind, question: string, find: () => Answer): Answer {
+  if (!kind.surveys.has(question)) kind.surveys.set(question, find());
+  return kind.surveys.get(question) as Answer;
 }
 
 /** The leader's calls of one kind to one follower. */

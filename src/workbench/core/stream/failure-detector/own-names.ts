@@ -12,7 +12,7 @@
  * answers `probe to beta`, and `phase-2-reply` answers `phase-2` but not `phase-3`.
  */
 import { copyString, isObject } from "../../../../viewer/core/base/index.ts";
-import { LOCAL_VIEW_NODES_LIMIT } from "../../../../viewer/core/cluster/index.ts";
+import { JUDGED_NODES_LIMIT } from "../../../../viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   KNOWN_KINDS,
@@ -79,7 +79,7 @@ class Place {
     const getsSameReply = this.isFirstAnswered && this.answered.has(word);
     if (index >= 0) return index > 0 && word !== this.first && !getsSameReply;
 
-    if (this.#wordsOf.size > LOCAL_VIEW_NODES_LIMIT) this.#wordsOf.clear();
+    if (this.#wordsOf.size > JUDGED_NODES_LIMIT) this.#wordsOf.clear();
     this.#wordsOf.set(member, [...words, word]);
     this.#holdsValues = words.length >= FEW_WORDS;
     if (this.#holdsValues) this.forks.clear();
@@ -113,7 +113,7 @@ export class OwnNames {
     if (family === undefined) return familyOf(event.details);
 
     const text = textOf(event, family);
-    if (family.waiting.size > LOCAL_VIEW_NODES_LIMIT) family.waiting.clear();
+    if (family.waiting.size > JUDGED_NODES_LIMIT) family.waiting.clear();
     family.waiting.set(member, family.waiting.has(member) ? undefined : event);
     family.mayBeMisread ||=
       !family.hasNumberlessReplies && (/\d/.test(text) || isObject(event.sentDetails));

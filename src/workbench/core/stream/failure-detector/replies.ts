@@ -11,7 +11,11 @@
  * recognised here; `FailureDetector` also learns other names.
  */
 import { type Instant, START } from "../../../../viewer/core/base/index.ts";
-import type { InterpretedChange, KnownNodes } from "../../../../viewer/core/cluster/index.ts";
+import {
+  type InterpretedChange,
+  type KnownNodes,
+  JUDGED_NODES_LIMIT,
+} from "../../../../viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -82,8 +86,6 @@ export const REPLICATION_TIMEOUT_MS = 5_000;
  * rounds of calls without a reply.
  */
 export const UNANSWERED_ROUNDS = 3;
-/** Replication is not judged in larger clusters. */
-export const JUDGED_NODES_LIMIT = 1_000;
 /**
  * A reply younger than this shows that a member runs, although it was just reported unreachable.
  * Our exporter reports that after 2 s of silence, so the reply came during the silence.

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { anyMessage } from "../../../../../tests/support/core/index.ts";
+import { anyValidMessage } from "../../../../../tests/support/core/index.ts";
 import { START } from "../../../../viewer/core/base/index.ts";
 import { createLineWriter, readRecording, redactRecording } from "./index.ts";
 import {
@@ -25,7 +25,7 @@ function outcomesOf(wire: string): readonly string[] {
 describe("several lines in a frame", () => {
   it("are read like separate frames, indented or not", async () => {
     const text = fc
-      .tuple(anyMessage, fc.nat(2))
+      .tuple(anyValidMessage, fc.nat(2))
       .map(([message, indent]) => JSON.stringify(JSON.parse(encode(message)), null, indent));
 
     await fc.assert(

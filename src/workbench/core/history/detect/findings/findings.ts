@@ -2,7 +2,11 @@
 import type { Instant } from "../../../../../viewer/core/base/index.ts";
 import type { StreamFinding, StreamKind } from "../../../problems/index.ts";
 import type { ClusterChange, KnownNodes } from "../../../../../viewer/core/cluster/index.ts";
-import type { EventMessage, NodeReport } from "../../../../../viewer/core/protocol/index.ts";
+import type {
+  EventMessage,
+  NodeReport,
+  StateMessage,
+} from "../../../../../viewer/core/protocol/index.ts";
 
 /**
  * A detector watches a stream for one sort of trouble. It extends `Findings`, implements the
@@ -16,6 +20,8 @@ export interface Detector {
   onChange?(change: ClusterChange, cluster: KnownNodes): void;
   /** The source has reported a node, whether or not that changed it. */
   onReport?(report: NodeReport): void;
+  /** The source has sent a `state`, after `onReport` for each of its nodes. */
+  onList?(message: StateMessage): void;
   /** One node has sent a message to another. */
   onSent?(event: EventMessage, at: Instant): void;
   /** Judges the cluster as it is now. This is called a few times a second while messages arrive. */
