@@ -230,3 +230,30 @@ it("exports a stall as a gap, and no length for the outage in it", () => {
     expect.stringMatching(/^No leader: .*are uncertain/),
   ]);
 });
+
+describe("a page that stalls for too short a time to make a gap", () => {
+  /** The win comes 3 s after the last heartbeat, and is read `lateMs` later. */
+  function elect(lateMs: number, hasTimestamps = false) {
+    const watched = watch(hasTimestamps);
+    const { environment, write, change } = watched;
+    change("a", "inactive");
+    write(2_900);
+    change("b", "candidate");
+    write(100);
+    environment.time += lateMs;
+    change("b", "leader");
+    write(3_000);
+    return watched;
+  }
+
+  it("gives a length in whole seconds, and says about, also in its recording", () => {
+    const { told, recording } = elect(1_200);
+    expect(told()[0]!.title).toBe("No leader for about 4 s");
+    expect(replayedCards(recording())[0]).toMatch(/^No leader for about 4 s: /);
+  });
+
+  it("is exact if it didn't stall then, or if timestamps date the messages", () => {
+    expect(elect(0).told()[0]!.title).toBe("No leader for 3.0 s");
+    expect(elect(1_200, true).told()[0]!.title).not.toContain("about");
+  });
+});

@@ -64,8 +64,8 @@ it.each([OURS, undefined])("gives a member 5 s to answer, with the origin %j", (
   expect(run(1).state).toBe("healthy");
 });
 
-it("doesn't miss replies that a single node's exporter can't see", () => {
-  expect(watch().run(30, ["b"]).state).toBe("healthy");
+it("only doubts a member whose replies an exporter may leave out", () => {
+  expect(watch().run(30, ["b"])).toMatchObject({ state: "unknown", kinds: [] });
   expect(watch(OURS).run(30, ["b"]).state).toBe("degraded");
 });
 

@@ -47,6 +47,7 @@ export function fakePage(name: SourceName = LIVE, capacity = 1_024, clock?: Sour
     problems: inbox.problems,
     findings: inbox.findings,
     timers: inbox.timers,
+    busyTimes: inbox.busyTimes,
   };
 
   store.getState().showSession(live);

@@ -59,7 +59,7 @@ export function figuresOf(all: readonly Answered[]): readonly Figure[] {
     {
       what: "sound streams called healthy",
       ...countIn(sound, ({ answer }) => answer.state === "healthy"),
-      limit: atLeast(34),
+      limit: atLeast(32),
     },
     {
       what: "leaders that are named",

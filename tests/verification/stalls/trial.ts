@@ -179,7 +179,7 @@ function differences(expected: readonly Fact[], shown: readonly Fact[], hasTs: b
 
 export interface Trial {
   readonly verdict: Verdict;
-  /** A card has a winner that the punctual page's cards don't have. */
+  /** A card or the timeline has a leader and term that the punctual page doesn't have. */
   readonly inventsWin: boolean;
   /** An incident with a winner is missing, though another may tell of that leader. */
   readonly losesWin: boolean;
@@ -204,8 +204,6 @@ export function trial(setup: Setup, seed: number): Trial {
   const stalls = drawStalls(aims, end, random);
   const stalled = watch(hosts, setup, stalls, random);
   const found = differences(facts, stalled.facts, !setup.endsWith("without ts"));
-  const hasWin = (kind: Verdict): boolean =>
-    found.some(({ verdict, text }) => verdict === kind && text.includes("won by"));
   const hasGap = stalled.facts.some(({ what }) => what === "gap");
 
   const hidden = [
@@ -224,8 +222,10 @@ export function trial(setup: Setup, seed: number): Trial {
 
   return {
     verdict: VERDICTS.find((kind) => found.some((each) => each.verdict === kind)) ?? "same",
-    inventsWin: hasWin("invented"),
-    losesWin: hasWin("lost"),
+    inventsWin: [...stalled.reigns, ...stalled.wins].some(
+      (each) => !punctual.reigns.includes(each),
+    ),
+    losesWin: found.some(({ verdict, text }) => verdict === "lost" && text.includes("won by")),
     hidesReign: hidden.length > 0,
     report: lines.join("\n  "),
   };

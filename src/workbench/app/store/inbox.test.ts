@@ -1,7 +1,12 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, markStale, reduce } from "../../../viewer/core/cluster/index.ts";
+import {
+  type Cluster,
+  EMPTY_CLUSTER,
+  markStale,
+  reduce,
+} from "../../../viewer/core/cluster/index.ts";
 import { type Message, type NodeReport, encode } from "../../../viewer/core/protocol/index.ts";
 import { anyMessage } from "../../../../tests/support/core/index.ts";
 import { pattern, toldWin, winSource } from "../../../../tests/support/core/wins.ts";
@@ -317,6 +322,14 @@ describe("a connection", () => {
   });
 });
 
+/** Only the page concludes that a leader which it never heard may have been lost before it came. */
+function withoutFirstSight(cluster: Cluster) {
+  const nodes = [...cluster.nodes].map(
+    ([uuid, node]) => [uuid, { ...node, isFirstSight: undefined }] as const,
+  );
+  return { ...cluster, nodes: new Map(nodes) };
+}
+
 it(
   "has the same cluster as a plain fold, for any bursts and connections",
   { tags: "long" },
@@ -349,7 +362,7 @@ it(
         }
 
         publish(1_000);
-        expect(appState().cluster).toEqual(plain);
+        expect(withoutFirstSight(appState().cluster)).toEqual(withoutFirstSight(plain));
       }),
       { numRuns: 300 },
     );

@@ -24,6 +24,7 @@ import {
   type DecodeError,
 } from "../../../viewer/core/protocol/index.ts";
 import {
+  type BusyTimes,
   type StreamFindings,
   Intake,
   type IntakeListener,
@@ -142,6 +143,10 @@ export class Inbox implements Sink {
     this.#lateFrames = clock && new LateFrames(clock, this.#intake, (delay) => this.onDelay(delay));
   }
 
+  get busyTimes(): BusyTimes {
+    return this.#intake.busyTimes;
+  }
+
   get behindSince(): Instant | undefined {
     return this.#lateFrames?.behindSince;
   }
@@ -178,7 +183,7 @@ export class Inbox implements Sink {
   }
 
   onDelay(delay: Delay): void {
-    this.#stalledUntil = delay.at;
+    if (delay.kind !== "busy") this.#stalledUntil = delay.at;
     this.#intake.noteDelay(delay);
     this.tap?.onDelay?.(delay);
   }

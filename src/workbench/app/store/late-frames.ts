@@ -11,8 +11,8 @@ import type { BrowserEnvironment, SourceStatus } from "../../../viewer/app/socke
 import type { SourceClock } from "./source-clock.ts";
 
 /**
- * A shorter delay is the ordinary slowness of a busy machine. It is no gap, although durations
- * within it are wrong if frames are dated by their arrival.
+ * A shorter delay is the ordinary slowness of a busy machine. It is no gap, but durations within
+ * it are approximate if frames are dated by their arrival.
  */
 const BEHIND_MS = 5_000;
 /** Adding up the stalls is too slow for every frame. */
@@ -69,6 +69,10 @@ export class LateFrames {
     if (goesByArrival && gapSince !== undefined && messages.some(({ ok }) => ok)) {
       this.#onDelay({ kind: "stall", since: gapSince, at: frame.at });
       this.#wokeAt = frame.at;
+    } else if (goesByArrival && isReviewDue && this.#lag === undefined) {
+      const since = clock.stalledSince(at, CATCH_UP_MS);
+      const isBrief = since < frame.at && at - since < BEHIND_MS;
+      if (isBrief) this.#onDelay({ kind: "busy", since, at: frame.at });
     }
 
     if (isReviewDue) this.#prolongCatchingUp(frame.at);

@@ -155,6 +155,7 @@ export class SessionController {
       isPaused: () => opened.isPaused?.() ?? false,
       isReplaying: () => opened.isReplaying?.() ?? false,
       waited: (from, now) => sourceClock.waited(from, now),
+      busyTimes: inbox.busyTimes,
       behindSince: () => inbox.behindSince,
       unansweredSleep: () =>
         sleepWatch?.unansweredSleep(inbox.journal.observer.status, opened.now()),

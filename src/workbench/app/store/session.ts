@@ -1,6 +1,6 @@
 /** A session is one open source, together with everything received from it. */
 import { type Duration, type Instant, START } from "../../../viewer/core/base/index.ts";
-import type { StreamFindings } from "../../core/history/intake/index.ts";
+import type { BusyTimes, StreamFindings } from "../../core/history/intake/index.ts";
 import type { Violation } from "../../core/history/detect/violation.ts";
 import type { EventLog, KeptFrames } from "../../../viewer/core/event-log/index.ts";
 import type { ObserverJournal } from "../../core/stream/journal/index.ts";
@@ -95,6 +95,8 @@ export interface Session extends SourceExtras {
   isPaused?(): boolean;
   /** How long a live page has waited for messages since `from`, without its own delays. */
   waited?(from: Instant, now: Instant): Duration;
+  /** When a page was too busy to date frames exactly. */
+  readonly busyTimes?: BusyTimes;
   /** Since when a live page has read more slowly than frames come, if no `ts` dates them. */
   behindSince?(): Instant | undefined;
   /** When the machine fell asleep, if a live source has sent nothing since it woke a while ago. */

@@ -4,11 +4,12 @@ import type { EventLog } from "../../../viewer/core/event-log/index.ts";
 import { sessionProblems } from "./problems.ts";
 import type { Session } from "./session.ts";
 
-const createHistory = (eventLog: EventLog) => new EventLogHistory(eventLog);
+const createHistory = (eventLog: EventLog, { busyTimes }: Session) =>
+  new EventLogHistory(eventLog, busyTimes);
 
 /** Returns the history of an event log. All callers share it, so each record is read only once. */
 export function sharedHistory(session: Session, eventLog = session.fullEventLog): EventLogHistory {
-  return session.attachments.forPart(eventLog).getOrCreate(createHistory, eventLog);
+  return session.attachments.forPart(eventLog).getOrCreate(createHistory, eventLog, session);
 }
 
 /**

@@ -13,10 +13,11 @@ import {
   splitAmong,
   splitAt,
 } from "../../core/stream/splits/index.ts";
+import { isSplitShown } from "../../core/history/detect/findings/index.ts";
 import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
 import { LATE_REPORT_MS, type Problem } from "../../../viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
-import { cutsInSlowMotion } from "./replay-cuts.ts";
+import { cutsInSlowMotion, toldSplitAt } from "./replay-cuts.ts";
 import { type Session, problemsTime } from "./session.ts";
 
 /** While time runs, the event log is searched for a split at most this often. */
@@ -28,6 +29,8 @@ interface SplitReading {
   readonly drawn: Split | undefined;
   readonly cluster: Cluster;
   readonly problems: readonly Problem[] | undefined;
+  /** That of the splits that the cards tell. */
+  readonly version: number | undefined;
   readonly at: Instant;
   readonly next: number;
 }
@@ -48,9 +51,11 @@ export function splitInView(state: AppState): Split | undefined {
   const cache = cacheOf(session);
   const { last } = cache;
   const problems = session.problems?.ongoingAt(problemsTime(state));
+  const version = session.findings?.detectors.splits.version;
   if (
     last &&
     last.problems === problems &&
+    last.version === version &&
     last.cluster.cuts === cluster.cuts &&
     hasSameStatuses(last.cluster, cluster) &&
     !isCrossed(last.drawn, state, last.at, at)
@@ -61,10 +66,12 @@ export function splitInView(state: AppState): Split | undefined {
 
   const unlessCrossed = (found: Split | undefined): Split | undefined =>
     isCrossed(found, state, at, at) ? undefined : found;
-  const found = splitAmong(problems ?? [], cluster) ?? splitAt(eventLog, cluster, at);
+  const found =
+    splitAmong(problems ?? [], cluster) ??
+    ifShown(splitAt(eventLog, cluster, at), session, cluster, at);
   const split = keptIfSame(last?.split, unlessCrossed(found));
   const drawn = split ?? keptIfSame(last?.drawn, unlessCrossed(freshCutAt(eventLog, cluster, at)));
-  cache.last = { split, drawn, cluster, problems, at, next: eventLog.next };
+  cache.last = { split, drawn, cluster, problems, version, at, next: eventLog.next };
 
   return split;
 }
@@ -86,6 +93,16 @@ function isCrossed(split: Split | undefined, state: AppState, since: number, at:
 /** The last instant whose packets may fly in the picture of `at`: not all wait for a held moment. */
 export function flownUntil({ drawn }: AppState, at: Instant): Instant {
   return drawn?.at === at ? instant(drawn.until) : at;
+}
+
+function ifShown(
+  split: Split | undefined,
+  session: Session,
+  cluster: Cluster,
+  at: Instant,
+): Split | undefined {
+  const told = split && toldSplitAt(session, cluster, at)?.sides.map(({ members }) => members);
+  return split && isSplitShown(split, told) ? split : undefined;
 }
 
 /**

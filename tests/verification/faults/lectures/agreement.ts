@@ -39,9 +39,15 @@ function causeTime(election: Election, replay: ElectionReplay | undefined): numb
   const [first] = replay?.steps ?? [];
   if (loss === undefined || deposedBy === undefined || first === undefined) return loss;
 
-  const termOf = (node = ""): number => first.cluster.nodes.get(node)?.raft?.term ?? NaN;
-  const term = termOf(first.changes.find(({ status }) => status === "candidate")?.node);
+  // A timer, or a vote in the round before, may lead up to the first candidacy.
+  const stood = replay?.steps.find(({ changes }) => changes.some(isCandidacy)) ?? first;
+  const termOf = (node = ""): number => stood.cluster.nodes.get(node)?.raft?.term ?? NaN;
+  const term = termOf(stood.changes.find(isCandidacy)?.node);
   return term > termOf(uuid) && term <= deposedBy.term ? Math.min(loss, first.at) : loss;
+}
+
+function isCandidacy({ status }: { readonly status: string }): boolean {
+  return status === "candidate";
 }
 
 export function* disorders(

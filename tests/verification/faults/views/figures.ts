@@ -3,7 +3,7 @@ import { sumOf } from "../../../../src/viewer/core/base/index.ts";
 import { type Figure, NONE, atMost } from "../../limits.ts";
 import type { Total } from "../score-file.ts";
 import { VIEW_LAWS } from "./laws.ts";
-import { FAULTS, type Mark } from "./marks.ts";
+import { type Mark, OMISSIONS, WRONG_MARKS } from "./marks.ts";
 import type { LOSS_MARKS } from "./plain-losses.ts";
 
 export type Counted = Mark | (typeof VIEW_LAWS)[number] | (typeof LOSS_MARKS)[number];
@@ -12,12 +12,12 @@ export type Counted = Mark | (typeof VIEW_LAWS)[number] | (typeof LOSS_MARKS)[nu
 export type MarkCounts = Partial<Record<Counted, number>>;
 
 const WRONG_LOSSES = ["wrongLength", "wrongCause", "toldTwice", "inventedPast"] as const;
-const WRONG = [...FAULTS, ...VIEW_LAWS, ...WRONG_LOSSES] as const;
+const WRONG = [...WRONG_MARKS, ...VIEW_LAWS, ...WRONG_LOSSES] as const;
 
 export const COMMITTED_SCORE = {
   file: new URL("score.json", import.meta.url),
   // Without `caught`, an answer could improve by saying nothing.
-  totals: [...WRONG, "caught" as const].map((name): Total<MarkCounts> => ({
+  totals: [...WRONG, ...OMISSIONS, "caught" as const].map((name): Total<MarkCounts> => ({
     name,
     isMoreBetter: name === "caught",
     of: (runs) => countIn(runs, [name]),
@@ -34,7 +34,13 @@ export function figuresOf(runs: readonly MarkCounts[]): readonly Figure[] {
   return [
     {
       what: "wrong marks, in the seconds that are judged",
-      part: countIn(runs, FAULTS),
+      part: countIn(runs, WRONG_MARKS),
+      whole: countIn(runs, ["sound", "faulty"]),
+      limit: atMost(0.4),
+    },
+    {
+      what: "answers that say less than the streams show",
+      part: countIn(runs, OMISSIONS),
       whole: countIn(runs, ["sound", "faulty"]),
       limit: atMost(0.4),
     },

@@ -15,13 +15,10 @@ export const FALSEHOODS = [
   "inventedReigns",
   "falseOutage",
 ] as const;
-export const FAULTS = [
-  ...FALSEHOODS,
-  "missed",
-  "unconfirmed",
-  "followerNotZero",
-  "errors",
-] as const;
+/** These answers are true, but say less than the streams show. */
+export const OMISSIONS = ["unconfirmed", "followerNotZero", "unnamedLeader"] as const;
+export const WRONG_MARKS = [...FALSEHOODS, "missed", "errors"] as const;
+export const FAULTS = [...WRONG_MARKS, ...OMISSIONS] as const;
 export const MARKS = [
   "faulty",
   "caught",
@@ -189,7 +186,10 @@ function markNamedLeaders({ claims, second, evidence }: Trial): readonly Mark[] 
 /** Marks an answer that omits the leader that takes writes, although it could see it. */
 function markOmittedLeader({ claims, second, evidence, works }: Trial): Mark | undefined {
   const isNamed = claims.leaders.includes(second.leader ?? "");
-  return evidence.seesAll && works && !isNamed ? "wrongLeader" : undefined;
+  if (!evidence.seesAll || !works || isNamed) return undefined;
+  return claims.state === "unknown" && claims.leaders.length === 0
+    ? "unnamedLeader"
+    : "wrongLeader";
 }
 
 /** Marks an outage that is claimed for the whole cluster while writes work. */

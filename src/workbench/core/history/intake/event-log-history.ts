@@ -19,6 +19,7 @@ import {
 import { type Account, type Election, type Episode, cardsOf } from "../explain/index.ts";
 import type { Absence, Incident, Leadership } from "../detect/incidents/index.ts";
 import type { Violation } from "../detect/violation.ts";
+import type { BusyTimes } from "../detect/tracks/busy-times.ts";
 import type { NodeTracks } from "../detect/tracks/node-tracks.ts";
 import type { Series } from "../detect/tracks/series.ts";
 import type { Silences } from "../detect/tracks/silences.ts";
@@ -57,8 +58,11 @@ export class EventLogHistory implements EventLogListener {
   #made: { readonly of: readonly unknown[]; readonly account: Account } | undefined;
   readonly #cardsOf = memoizeWeak(cardsOf);
   #origin: Origin | undefined;
+  readonly #busyTimes: BusyTimes | undefined;
 
-  constructor(eventLog: EventLog) {
+  constructor(eventLog: EventLog, busyTimes?: BusyTimes) {
+    this.#busyTimes = busyTimes;
+    this.#feed.builder.silences.busyTimes = busyTimes;
     this.eventLog = eventLog;
     this.losses = new LossCounters(eventLog);
     this.#cursor = new EventLogCursor(eventLog, this);
@@ -200,6 +204,7 @@ export class EventLogHistory implements EventLogListener {
 
   onRestart({ seq, from, nodes }: InitialMembers): void {
     this.#feed = new HistoryFeed();
+    this.#feed.builder.silences.busyTimes = this.#busyTimes;
     this.#feed.builder.origin = this.#origin;
     this.#notes = [];
     this.#notesHead = 0;

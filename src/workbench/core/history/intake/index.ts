@@ -3,3 +3,4 @@ export { MessageHistory } from "./message-history.ts";
 export { StreamFindings } from "./stream-findings.ts";
 export { observedProblemOf, problemSetupOf, streamProblems } from "./stream-problems.ts";
 export { EventLogHistory } from "./event-log-history.ts";
+export type { BusyTimes } from "../detect/tracks/busy-times.ts";

@@ -31,6 +31,7 @@ import {
   originTraits,
 } from "../../../../viewer/core/protocol/index.ts";
 import type { Delay } from "../../stream/recording/index.ts";
+import { BusyTimes } from "../detect/tracks/busy-times.ts";
 import { StreamFindings } from "./stream-findings.ts";
 
 /** Lets the caller follow each message through the intake. The methods are called in this order. */
@@ -79,6 +80,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   readonly problems = new Problems();
   /** The problems that we find. */
   readonly findings: StreamFindings;
+  readonly busyTimes = new BusyTimes();
   /** The source has sent a `ts` that is no time in milliseconds. */
   hasOddTimes = false;
   /** The source has sent a number below -1 in `raft`. */
@@ -128,6 +130,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   /** The caller was late in reading, so the frames that follow are older than their times. */
   noteDelay({ kind, since, at }: Delay): void {
     if (kind === "stall") return this.#noteStall(since, at);
+    if (kind === "busy") return this.busyTimes.add(since, at);
     this.behindSince = kind === "behind" ? since : undefined;
     this.findings.setBehind(kind === "behind", at);
     this.#listener.onLag?.(since, at, kind === "caught-up");

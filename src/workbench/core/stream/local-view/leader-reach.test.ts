@@ -226,6 +226,17 @@ describe("a member that is missed", () => {
     expect(sideOf("c", missesC(), ledUntil("b", 12), c().sends("b", [11], "vote"))).toBe("c");
   });
 
+  it("is apart from the followers only once it has called one in vain", () => {
+    const c = (): DaemonScript => stands("c").sends("a", [11], "vote");
+    expect(sideOf("c", missesC(), ledUntil("b", 12), c())).toBe("bc");
+    expect(sideOf("c", missesC(), ledUntil("b", 12), c().sends("b", [11], "vote"))).toBe("c");
+  });
+
+  it("has called nobody as a follower, where no stream shows what is sent", () => {
+    const c = daemon("c").says(5, "a", "follower");
+    expect(sideOf("c", missesC(), ledUntil("b", 12), c)).toBe("bc");
+  });
+
   it("may reach those that it has never tried, as a follower", () => {
     const c = daemon("c").sends("a", [11], "put");
     expect(sideOf("c", missesC(), ledUntil("b", 12), c)).toBe("bc");

@@ -66,7 +66,7 @@ export class LeaderReach {
     const running = [...ofLeaders.flatMap(({ hears }) => hears), ...apart.map(({ own }) => own)];
 
     const sides = apart.map((view): Reach => {
-      const hears = running.filter((uuid) => this.#mayReach(view, uuid, views));
+      const hears = running.filter((uuid) => this.#mayReach(view, uuid, views, leaders));
       return { from: view.own, hears, misses: [] };
     });
 
@@ -74,7 +74,12 @@ export class LeaderReach {
   }
 
   /** Whether a member that is apart may still reach another. Only evidence separates the two. */
-  #mayReach(view: LocalView, uuid: string, views: readonly LocalView[]): boolean {
+  #mayReach(
+    view: LocalView,
+    uuid: string,
+    views: readonly LocalView[],
+    leaders: readonly Leader[],
+  ): boolean {
     const { own } = view;
     if (uuid === own || view.reportsInactive(uuid)) return uuid === own;
 
@@ -91,11 +96,12 @@ export class LeaderReach {
       return !hasExchanged(view, uuid, since) || !hasExchanged(other, own, since);
     }
 
-    // Nor has one that has lost its leader, until it is seen to take part in an election.
-    return (
-      views.some(({ hasSent }) => hasSent) &&
-      views.every((each) => each.role === "leader" || !hasExchanged(view, each.own, since))
-    );
+    // Nor has one that has lost its leader, until it is seen to call another follower in vain. Where no
+    // stream shows what is sent, only a candidate is known to have called.
+    if (!views.some(({ hasSent }) => hasSent)) {
+      return followsLeader(view.role) && !leaders.some((leader) => leader.uuid === uuid);
+    }
+    return views.every((each) => each.role === "leader" || !hasExchanged(view, each.own, since));
   }
 }
 

@@ -2,13 +2,16 @@
 import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
 
 export interface Delay {
-  /** `stall`: it read nothing until `at`. `behind`: it reads late from now on, until `caught-up`. */
-  readonly kind: "stall" | "behind" | "caught-up";
+  /**
+   * `stall`: it read nothing until `at`. `busy`: the same, but too briefly for a gap. `behind`: it
+   * reads late from now on, until `caught-up`.
+   */
+  readonly kind: "stall" | "busy" | "behind" | "caught-up";
   readonly since: Instant;
   readonly at: Instant;
 }
 
-const DELAY = /^(stall|behind|caught-up) (\d{1,15})$/;
+const DELAY = /^(stall|busy|behind|caught-up) (\d{1,15})$/;
 
 /** The text of a delay's line: its kind, and how many milliseconds before the line it began. */
 export function delayText({ kind, since, at }: Delay): string {

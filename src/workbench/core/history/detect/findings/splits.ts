@@ -26,6 +26,7 @@ import {
   type EventMessage,
   type Sides,
   LATE_REPORT_MS,
+  REACTION_MS,
   STAGGER_MS,
   originTraits,
 } from "../../../../../viewer/core/protocol/index.ts";
@@ -54,6 +55,8 @@ export class Splits extends Findings<"unreachable"> implements Detector {
   readonly #observer: Observer;
   readonly #eventLog: EventLog;
   #searchAt = -Infinity;
+  /** The sides that the last search saw, if any, and since when the searches have seen them. */
+  #lastSeen: { readonly sides: Sides; readonly from: number } = { sides: [], from: 0 };
   /** When the open partition was first found. */
   #foundAt = 0;
   /** When the exporters last knew of a cut link, and still found all members connected. */
@@ -133,26 +136,60 @@ export class Splits extends Findings<"unreachable"> implements Detector {
       split === undefined ||
       (split.evidence !== "reach" && at - this.#connectedAt < STAGGER_MS)
     ) {
+      this.#noteSeen([], at);
       this.sightings.note([], at);
-      if (open !== undefined) this.#reviewEnd(open, cluster, at);
+      if (open === undefined) {
+        this.#retractIfOnlyLink(cluster, at);
+      } else {
+        this.#reviewEnd(open, cluster, at);
+      }
       return;
     }
 
     const seen = partitionOf(split, cluster, at);
     const sides = split.sides.map(({ members }) => members);
-    if (separatesMore(this.sightings.last.sides, sides)) this.#changedAt = at;
-    this.sightings.note(sides, at);
+    if (separatesMore(this.#lastSeen.sides, sides)) this.#changedAt = at;
+    this.#noteSeen(sides, at);
 
     if (open === undefined) {
       this.#begin(seen, at);
     } else {
       this.#compare(open, seen, cluster, at);
     }
+
+    this.sightings.note(isSplitShown(split, this.open.get(SPLIT)?.sides) ? sides : [], at);
   }
 
   /** Ends the open partition, because nobody will look whether it lasts after `at`. */
   cutOff(at: Instant): void {
     this.#close(at, changeBetween(at, Infinity));
+  }
+
+  #noteSeen(sides: Sides, at: Instant): void {
+    const isNew = JSON.stringify(sides) !== JSON.stringify(this.#lastSeen.sides);
+    if (isNew) this.#lastSeen = { sides, from: at };
+  }
+
+  /**
+   * In merged local views, the links between followers show only in a round of vote requests, which a
+   * stream may leave out. If the next round arrives, and the leader still misses that member, only
+   * the leader's link is known to have failed.
+   */
+  #retractIfOnlyLink({ origin, nodes }: Cluster, at: Instant): void {
+    const { from = 0, until = Infinity, members = [] } = this.ended.at(-1) ?? {};
+    if (origin?.witnesses === undefined || at - until < STAGGER_MS) return;
+
+    const missed = origin.reach?.flatMap(({ misses }) => misses) ?? [];
+    const [connected] = sidesByReach(origin);
+    const missesOnlyLeader = (uuid: string): boolean =>
+      missed.includes(uuid) &&
+      connected?.has(uuid) === true &&
+      nodes.get(uuid)?.role === "candidate";
+    const isOneRound = this.#cutSince <= from && until - from <= REACTION_MS;
+    if (!isOneRound || !members.every(missesOnlyLeader)) return;
+
+    this.ended.pop();
+    this.version += 1;
   }
 
   /** Until when every side was seen to run. One that has fallen silent may be frozen, and in reach. */
@@ -184,7 +221,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     const from = Math.max(seen.from, until, this.#changedAt, ...backAt);
     if (seen.confidence === "probable" && from > seen.from && at - from < 2 * STAGGER_MS) return;
 
-    this.#foundAt = this.sightings.last.from;
+    this.#foundAt = this.#lastSeen.from;
     this.#doubtedAt = undefined;
     // If the exporters already knew of a cut, these sides may be as old as that.
     const isExact = from === seen.from && from <= this.#cutSince;
@@ -295,6 +332,16 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     this.end(SPLIT, last, { remark: undefined, ...(end && { ended: end }) });
     this.#doubtedAt = undefined;
   }
+}
+
+/**
+ * Exporters' reports lag, and may suggest sides that never were. So those are shown only once a card
+ * has `told` them, which takes under half a second.
+ */
+export function isSplitShown({ evidence, sides }: Split, told: Sides | undefined): boolean {
+  if (evidence !== "reach") return true;
+  const seen = sides.map(({ members }) => members);
+  return told !== undefined && !separatesMore(seen, told);
 }
 
 function partitionOf(split: Split, cluster: Cluster, at: Instant): Partition {

@@ -9,6 +9,7 @@ import {
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
 import { CATCH_UP_MS } from "../../../stream/observer/index.ts";
 import type { Incident } from "../incidents/index.ts";
+import type { BusyTimes } from "./busy-times.ts";
 import type { Gap } from "./gaps.ts";
 
 interface Silence {
@@ -26,6 +27,7 @@ const SILENCES_LIMIT = 10_000;
 export class Silences {
   /** The last silence is a lag that goes on, so the present is dated late too. */
   isBehind = false;
+  busyTimes: BusyTimes | undefined;
   readonly #list: Silence[] = [];
 
   /** The silences as gaps, each until its last late change. They get no cards. */
@@ -76,7 +78,10 @@ export class Silences {
     const isEndLate =
       end === undefined ? this.isBehind : cutOff !== true && this.before(end) !== undefined;
     const bounded = isEndLate ? { ...incident, endedUnseen: true } : incident;
-    if (cause === undefined) return bounded;
+    if (cause === undefined) {
+      const isApproximate = [begin, end ?? begin].some((at) => this.busyTimes?.includes(at));
+      return isApproximate ? { ...bounded, isApproximate } : bounded;
+    }
 
     const heardAfter = since(cause.begin, cause.end);
     return { ...bounded, heardAfter, ...(cause.isLag && { wasBehind: true }) };

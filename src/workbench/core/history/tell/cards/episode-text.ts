@@ -234,7 +234,7 @@ function spanText(episode: Episode, main: Incident, now: Instant, isSilent: bool
   }
 
   if (lasted < 1_000 || bound === "or less") return "";
-  return ` for ${formatSeconds(lasted)}${bound !== "exact" || isSilent ? " or longer" : ""}${inAll}`;
+  return ` for ${formatSeconds(lasted)}${bound === "or longer" || isSilent ? " or longer" : ""}${inAll}`;
 }
 
 function formatSeconds(ms: number): string {
