@@ -82,6 +82,26 @@ test("a write is told and replayed, and its step is shared", async ({
   }
 });
 
+test("a write's row opens its replay, also after a reload", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  await expect(raftglass.health).toContainText("node-1 leads");
+  exporter.send(...beats(4), ...WRITE, ...beats(4));
+  await expect(raftglass.summary.getByRole("paragraph")).toHaveText(TOLD);
+
+  await page.reload();
+  await page.getByRole("tab", { name: "Messages" }).click();
+  await page.getByRole("combobox", { name: "Kind" }).selectOption({ label: "write-request" });
+  await page.locator(".feed-row").filter({ hasText: "write-request" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: slowMotionText.watch }).click();
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  await page.keyboard.press("End");
+  await expect(stepOf(page)).toHaveText(STEPS[3]);
+});
+
 test("the clicker stops at a write, but not at requests that overlap", async ({
   page,
   raftglass,

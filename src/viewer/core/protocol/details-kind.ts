@@ -4,8 +4,9 @@
  * `details-proof.ts` then decides what the name proves. `details-kind.test.ts` has examples.
  */
 import { type JsonObject, isObject, maskSecrets, parseJson } from "../base/index.ts";
-import { isHeartbeat, isLeaderKind, isReply, knownKindOf, requestKindOf } from "./kinds.ts";
-import { electionKindOf, preVoteKindOf, readsAsReply } from "./votes.ts";
+import { isHeartbeat, isLeaderKind, isReply, requestKindOf } from "./kinds.ts";
+import { readsAsReply, usualKindOf } from "./usual-kind.ts";
+import { electionKindOf, preVoteKindOf } from "./votes.ts";
 
 /** Only this many characters of a text are searched, which bounds the time for each pattern. */
 const SEARCHED_LENGTH = 256;
@@ -68,6 +69,8 @@ export function familyOf(kind: string): string {
 
 /** Whether one kind is named as the reply to another, as `copy-reply` is to `copy beta`. */
 export function isReplyTo(reply: string, call: string): boolean {
+  const usual = usualKindOf(call);
+  if (usual !== undefined && usualKindOf(reply) === `${usual}-reply`) return true;
   const answered = requestKindOf(reply);
   return isReply(reply) && (answered === call || answered === familyOf(call));
 }
@@ -245,7 +248,7 @@ function leadingName(whole: string): string | undefined {
 function isKnownName(text: string): boolean {
   // The known spellings ignore separators, but in `write /` and `write /request` they are a value's.
   if (!/[a-z]/i.test(text.slice(-1)) || text.includes(" /")) return false;
-  return (knownKindOf(text) ?? electionKindOf(text) ?? preVoteKindOf(text)) !== undefined;
+  return (usualKindOf(text) ?? preVoteKindOf(text)) !== undefined;
 }
 
 function mentionsRaft(text: string): boolean {
@@ -253,7 +256,7 @@ function mentionsRaft(text: string): boolean {
 }
 
 function impliesRole(name: string): boolean {
-  return isLeaderKind(knownKindOf(name) ?? "") || electionKindOf(name) !== undefined;
+  return isLeaderKind(usualKindOf(name) ?? "") || electionKindOf(name) !== undefined;
 }
 
 /** Matches a quotation, what follows `=`, a path, or a word with a digit. */

@@ -56,7 +56,6 @@ export {
   UNREAD,
   isHeartbeat,
   isLeaderKind,
-  isLeaderReply,
   isReply,
   knownKindOf,
   requestKindOf,
@@ -73,14 +72,7 @@ export {
   listsLate,
   readOrigin,
 } from "./origin.ts";
-export {
-  electionKindOf,
-  preVoteKindOf,
-  isVoteGranted,
-  mentionsVote,
-  readsAsReply,
-  usualKindOf,
-} from "./votes.ts";
+export { electionKindOf, preVoteKindOf, isVoteGranted, mentionsVote } from "./votes.ts";
 export { ownLine } from "./own-line.ts";
 export { SECRETS, redactFrame } from "./redaction.ts";
 export { type ClusterState, STATES, type ReportedHealth, readStatus } from "./source-status.ts";
@@ -135,3 +127,4 @@ export {
 export { RAFT_WORDS, TOO_LONG, namesFailure } from "./details-proof.ts";
 export { CommandHasher, isHashed, keysOfCommand } from "./command-hash.ts";
 export { findSharedUuid } from "./shared-uuid.ts";
+export { isLeaderReply, readsAsReply, usualKindOf } from "./usual-kind.ts";

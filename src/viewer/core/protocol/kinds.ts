@@ -62,13 +62,6 @@ export function isLeaderKind(details: string): boolean {
   return LEADER_KINDS.has(details);
 }
 
-const LEADER_REPLIES: ReadonlySet<string> = new Set([...LEADER_KINDS].map((kind) => kind + REPLY));
-
-/** Whether this kind of message answers one that only a leader sends. */
-export function isLeaderReply(details: string): boolean {
-  return LEADER_REPLIES.has(details);
-}
-
 const HEARTBEAT = /heart.?beat|append.?entries|keep.?alive|\bping\b/i;
 
 /**

@@ -9,7 +9,12 @@ export {
 } from "./WatchButton.tsx";
 export { followReplayLinks, isRead, sharedReplayParameters, whenRead } from "./replay-links.ts";
 export { findDrawnWrite, findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
-export { findLastRequest, findRecentBurst, requestReplayOf } from "./requests.ts";
+export {
+  findLastRequest,
+  findRecentBurst,
+  findReplayedRequest,
+  requestReplayOf,
+} from "./requests.ts";
 export { watchReturn } from "./returns.ts";
 export { isLecture, linkedSample } from "./samples.ts";
 export { type UncommittedWrite, findUncommittedWrite, isClientWrite } from "./uncommitted-write.ts";

@@ -2,7 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { watchExporter } from "../../../../tests/support/app/watched-exporter.ts";
 import { StopFinder } from "../clicker/stops.ts";
-import { findLastRequest, findLinkedRequest, requestReplayOf } from "./requests.ts";
+import {
+  findLastRequest,
+  findLinkedRequest,
+  findReplayedRequest,
+  requestReplayOf,
+} from "./requests.ts";
 import { linkClock } from "./step-links.ts";
 
 const FIVE = ["current|leader", "follower", "follower", "follower", "follower"];
@@ -65,6 +70,37 @@ describe("the steps", () => {
     const { steps, isComplete } = requestReplayOf(session(), at)!;
     expect(steps.map(({ messages }) => messages.length)).toEqual([1, 4, 4, 0]);
     expect(isComplete).toBe(true);
+  });
+
+  it.each([
+    ["write-request", "AppendEntries", "AppendEntriesResponse"],
+    ["WriteRequest", "append_entries", "append_entries_reply"],
+  ])("are the same with %s, %s and %s", (request, call, reply) => {
+    const usual = calmCluster();
+    const other = calmCluster({ beat: "Heartbeat" });
+    const at = other.say(request, "ca");
+    other.say(call, "ab ac ad ae");
+    other.say(reply, "ba ca da ea");
+    other.wait(2);
+    usual.write();
+    usual.wait(2);
+
+    expect(other.stepsOf(at)).toHaveLength(4);
+    expect(other.stepsOf(at)).toEqual(usual.stepsOf(at));
+    expect(requestReplayOf(other.session(), at)!.steps[1]!.messages[0]!.details).toBe(call);
+  });
+
+  it("can be opened from the row of a request that calls follow, and from no other", () => {
+    const { write, say, wait, session } = calmCluster();
+    const ofRowAt = (at: ReturnType<typeof write>) =>
+      findReplayedRequest(session(), session().fullEventLog.seqAt(at));
+    const followed = write();
+    wait(4);
+    const lone = say("write-request", "ca");
+    const other = say("mkdir", "ca");
+    wait(60);
+
+    expect([followed, lone, other].map(ofRowAt)).toEqual([followed, undefined, undefined]);
   });
 
   it("say that no answers are reported only once they are overdue", () => {

@@ -57,6 +57,12 @@ export function requestReplayOf(session: Session, at: Instant): RequestReplay | 
   return exchange && replayRequest({ ...exchange, cluster, nameOf: memberNames(session, cluster) });
 }
 
+/** When the message of this record was received, if it is a write request that has a replay. */
+export function findReplayedRequest(session: Session, record: number): Instant | undefined {
+  const [request] = findRequestsAmong(session.fullEventLog, record, record + 1);
+  return request && requestReplayOf(session, request.at)?.at;
+}
+
 /** When the request was received that is nearest to a link's `time`. */
 export function findLinkedRequest(session: Session, time: number): Instant | undefined {
   const { fullEventLog: eventLog } = session;

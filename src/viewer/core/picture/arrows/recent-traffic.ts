@@ -7,9 +7,9 @@ import { type Instant, instant } from "../../base/index.ts";
 import {
   electionKindOf,
   isHeartbeat,
-  knownKindOf,
   readsAsReply,
   requestKindOf,
+  usualKindOf,
   withoutUnread,
 } from "../../protocol/index.ts";
 import { NO_EDGE, isLostAt, RECORD, type EventLog, VOTE } from "../../event-log/index.ts";
@@ -366,7 +366,7 @@ export class RecentTraffic {
       isReply: readsAsReply(text),
       isOfElection: election !== undefined,
       isVote: election === "request" || election === "reply",
-      isOfEntries: requestKindOf(knownKindOf(withoutUnread(text)) ?? "") === "append-entries",
+      isOfEntries: requestKindOf(usualKindOf(withoutUnread(text)) ?? "") === "append-entries",
       isCall: isHeartbeat(text) && !readsAsReply(text),
       canBeRare: !isHeartbeat(text),
       times: [],

@@ -2,9 +2,9 @@
 import type { EventLog } from "../../event-log/index.ts";
 import {
   electionKindOf,
-  knownKindOf,
   preVoteKindOf,
   readsAsReply,
+  usualKindOf,
   withoutUnread,
 } from "../../protocol/index.ts";
 
@@ -70,6 +70,6 @@ function findPart(details: string): Part {
   const vote = electionKindOf(details);
   if (vote !== undefined) return OF_VOTES[vote];
 
-  const part = OF_WRITES[knownKindOf(withoutUnread(details)) ?? ""];
+  const part = OF_WRITES[usualKindOf(withoutUnread(details)) ?? ""];
   return part ?? (readsAsReply(details) ? "other-reply" : "other");
 }

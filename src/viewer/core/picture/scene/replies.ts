@@ -2,8 +2,8 @@
  * Pairs a reply with its request. Without latencies both are reported at almost the same instant,
  * and the pictures would lose the order of cause and effect.
  */
-import { electionKindOf, isReply, isReplyTo } from "../../protocol/index.ts";
-import { isLostAt, RECORD, type EventLog, VOTE } from "../../event-log/index.ts";
+import { isReplyTo, readsAsReply } from "../../protocol/index.ts";
+import { isLostAt, RECORD, type EventLog } from "../../event-log/index.ts";
 import { DEFAULT_FLIGHT_MS } from "../arrows/index.ts";
 
 /** How many records to search backwards for a reply's request. */
@@ -15,14 +15,13 @@ const RECORDS_READ = 64;
  */
 export function replyDelayMs(eventLog: EventLog, seq: number): number {
   const { columns, kinds } = eventLog;
-  const { at, source, target, kind, latency, record, vote } = columns;
+  const { at, source, target, kind, latency, record } = columns;
   const mask = at.length - 1;
   const reply = seq & mask;
   if (latency[reply] !== 0 || isLostAt(columns, reply)) return Infinity;
 
   const details = kinds.textOf(kind[reply] ?? 0);
-  const isVote = vote[reply] !== VOTE.none;
-  if (!isVote && !isReply(details)) return Infinity;
+  if (!readsAsReply(details)) return Infinity;
 
   const first = Math.max(eventLog.first, seq - RECORDS_READ);
   for (let earlier = seq - 1; earlier >= first; earlier--) {
@@ -30,7 +29,7 @@ export function replyDelayMs(eventLog: EventLog, seq: number): number {
     if (source[index] !== target[reply] || target[index] !== source[reply]) continue;
     if (record[index] !== RECORD.event || isLostAt(columns, index)) continue;
     const asked = kinds.textOf(kind[index] ?? 0);
-    if (isVote ? electionKindOf(asked) === "request" : isReplyTo(details, asked)) {
+    if (isReplyTo(details, asked)) {
       return latency[index] === 0 ? (at[reply] ?? 0) - (at[index] ?? 0) : Infinity;
     }
   }

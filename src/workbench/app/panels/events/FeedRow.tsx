@@ -4,6 +4,7 @@ import { displayText } from "../../../../viewer/core/base/index.ts";
 import { shortNamesOf } from "../../../../viewer/core/picture/scene/index.ts";
 import { type Cluster, statusOf } from "../../../../viewer/core/cluster/index.ts";
 import type { Note, EventLog, EventLogEvent } from "../../../../viewer/core/event-log/index.ts";
+import { findReplayedRequest } from "../../slow-motion/index.ts";
 import { LogTime } from "../../ui/LogTime.tsx";
 import { Button, Icon, StatusGlyph, nodeLabel, shortLabel } from "../../ui/controls/index.ts";
 import { KindName } from "../../ui/KindName.tsx";
@@ -42,7 +43,9 @@ export const FeedRow = memo(function FeedRow(props: {
     const { session } = store.getState();
     // The dialog gives the focus back to where it was.
     currentTarget.querySelector("button")?.focus({ preventScroll: true });
-    actions.openMessage(session && sentMessage(session, seq));
+    actions.openMessage(
+      session && { ...sentMessage(session, seq), request: findReplayedRequest(session, seq) },
+    );
   };
 
   const look = note === undefined ? "feed-row small" : `feed-note feed-note-${note.type}`;

@@ -22,6 +22,8 @@ export interface OpenedMessage {
   readonly json?: string;
   /** Sentences on where it comes from. */
   readonly remarks: readonly string[];
+  /** When it was received, if it is a write request that has a replay. */
+  readonly request?: Instant | undefined;
 }
 
 export interface FeedState {

@@ -7,7 +7,7 @@ import {
   type EventMessage,
   UNREAD,
   isLeaderKind,
-  knownKindOf,
+  usualKindOf,
   withoutUnread,
 } from "../../../../viewer/core/protocol/index.ts";
 
@@ -22,14 +22,14 @@ export class AnsweredCalls {
     const { source, target, details } = event;
     if (!details.endsWith(UNREAD)) {
       const call = this.#last.size === 0 ? undefined : this.#last.get(linkOf(target, source));
-      if (call !== undefined && knownKindOf(details) === `${call.kind}-reply`) {
+      if (call !== undefined && usualKindOf(details) === `${call.kind}-reply`) {
         call.isAnswered = true;
       }
       return event;
     }
 
     const name = withoutUnread(details);
-    const kind = knownKindOf(name) ?? "";
+    const kind = usualKindOf(name) ?? "";
     if (!isLeaderKind(kind)) return event;
 
     const before = this.#last.get(linkOf(source, target));

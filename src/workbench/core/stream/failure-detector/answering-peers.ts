@@ -12,7 +12,6 @@ import {
 import {
   type EventMessage,
   isLeaderReply,
-  knownKindOf,
   namesFailure,
   originTraits,
 } from "../../../../viewer/core/protocol/index.ts";
@@ -53,5 +52,5 @@ function isTrackedAnswer(
 }
 
 function isReplyToLeader({ details, outcome = "delivered" }: EventMessage): boolean {
-  return outcome === "delivered" && isLeaderReply(knownKindOf(details) ?? "");
+  return outcome === "delivered" && isLeaderReply(details);
 }

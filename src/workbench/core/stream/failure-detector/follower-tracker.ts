@@ -9,7 +9,7 @@
 import {
   type EventMessage,
   isReply,
-  knownKindOf,
+  usualKindOf,
   namesFailure,
   requestKindOf,
 } from "../../../../viewer/core/protocol/index.ts";
@@ -53,7 +53,7 @@ class Names {
   of(details: string): string {
     const cached = this.#spellings.get(details);
     if (cached !== undefined) return cached;
-    const known = knownKindOf(details);
+    const known = usualKindOf(details);
     if (this.isFull) return known ?? "";
     this.#spellings.set(details, known ?? details);
     return known ?? details;

@@ -18,7 +18,7 @@ import {
   KNOWN_KINDS,
   familyOf,
   isReply,
-  knownKindOf,
+  usualKindOf,
   requestKindOf,
   splitReply,
   withoutUnread,
@@ -200,7 +200,7 @@ export function mayBeRewording(call: string, usual: string): boolean {
 
 /** The protocol's names mean the same whatever follows them. */
 function knownNameOf({ details }: EventMessage): string | undefined {
-  return PROTOCOL_NAMES.has(details) ? details : knownKindOf(withoutUnread(details));
+  return PROTOCOL_NAMES.has(details) ? details : usualKindOf(withoutUnread(details));
 }
 
 /**

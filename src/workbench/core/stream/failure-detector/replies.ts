@@ -7,8 +7,8 @@
  * still reaches the leader. `interpret` then inserts a `nodechange` that shows c as a follower. If
  * the replies stop for 5 s, it inserts another, which restores the reported state.
  *
- * A *call* is a leader's heartbeat, append or snapshot request. Only the protocol's own names are
- * recognised here; `FailureDetector` also learns other names.
+ * A *call* is a leader's heartbeat, append or snapshot request. Only the protocol's kinds are
+ * recognised here, in any spelling; `FailureDetector` also learns other names.
  */
 import { type Instant, START } from "../../../../viewer/core/base/index.ts";
 import {
@@ -26,6 +26,7 @@ import {
   parseNodeState,
   IN_FLIGHT_MS,
   SKEW_MS,
+  usualKindOf,
   withoutUnread,
 } from "../../../../viewer/core/protocol/index.ts";
 import { SteadyClock } from "./steady-clock.ts";
@@ -216,10 +217,11 @@ export class Replies {
   #onEvent(event: EventMessage, { nodes }: KnownNodes): readonly Message[] {
     const { source, target, details, payload, outcome = "delivered" } = event;
     const isDelivered = outcome === "delivered";
-    if (details === "request-vote-reply" && isDelivered) this.#noteChallenge(source, target);
-
     // A known leader's call expects a reply, whatever else its details say.
-    const isReply = IS_REPLY.get(this.terms.has(source) ? withoutUnread(details) : details);
+    const kind = usualKindOf(this.terms.has(source) ? withoutUnread(details) : details);
+    if (kind === "request-vote-reply" && isDelivered) this.#noteChallenge(source, target);
+
+    const isReply = IS_REPLY.get(kind ?? "");
     if (isReply === undefined) return NONE;
 
     this.areReported ||= isReply;

@@ -18,7 +18,7 @@ import {
   type EventMessage,
   UNREAD,
   isLeaderKind,
-  knownKindOf,
+  usualKindOf,
   withoutUnread,
 } from "../../../../viewer/core/protocol/index.ts";
 
@@ -47,7 +47,7 @@ export class UsualCalls {
     }
 
     const name = withoutUnread(details);
-    const kind = knownKindOf(name) ?? "";
+    const kind = usualKindOf(name) ?? "";
     const sender = nodes.get(source);
     const receiver = nodes.get(target);
     if (!isLeaderKind(kind) || outcome !== "delivered" || !sender || !receiver) return event;

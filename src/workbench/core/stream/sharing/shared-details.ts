@@ -5,14 +5,13 @@
 import {
   type EventMessage,
   UNREAD,
-  electionKindOf,
   isHeartbeat,
   isPlainName,
   isReply,
-  knownKindOf,
   preVoteKindOf,
   readDetails,
   unquoted,
+  usualKindOf,
   withMemberNames,
   withoutUnread,
 } from "../../../../viewer/core/protocol/index.ts";
@@ -86,7 +85,7 @@ export function shareKind(kind: string): string {
 }
 
 function raftKindOf(kind: string): string | undefined {
-  return knownKindOf(kind) ?? electionKindOf(kind) ?? preVoteKindOf(kind);
+  return usualKindOf(kind) ?? preVoteKindOf(kind);
 }
 
 /** Sums up all that readers conclude from a kind, apart from telling it from other kinds. */

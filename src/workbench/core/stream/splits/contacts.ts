@@ -8,12 +8,11 @@
 import { type Instant, firstIndexWhere, instant } from "../../../../viewer/core/base/index.ts";
 import { type ClusterNode, isIsolated } from "../../../../viewer/core/cluster/index.ts";
 import {
-  electionKindOf,
   familyOf,
   isHeartbeat,
   isReply,
-  knownKindOf,
   requestKindOf,
+  usualKindOf,
   withoutUnread,
 } from "../../../../viewer/core/protocol/index.ts";
 import {
@@ -190,11 +189,6 @@ interface KindTraits {
   readonly needsReply: boolean;
 }
 
-const USUAL_NAMES: Readonly<Record<string, string>> = {
-  request: "request-vote",
-  reply: "request-vote-reply",
-};
-
 /**
  * Caches each event log's traits of kinds. They change only when the set of kinds in the log
  * changes.
@@ -213,9 +207,8 @@ function cachedTraits(eventLog: EventLog): (kind: number) => KindTraits {
 
 function readTraits({ kinds, traffic }: EventLog): (kind: number) => KindTraits {
   const nameOf = (kind: number): string => {
-    const text = kinds.textOf(kind);
-    const name = withoutUnread(text);
-    return USUAL_NAMES[electionKindOf(text) ?? ""] ?? knownKindOf(name) ?? name;
+    const name = withoutUnread(kinds.textOf(kind));
+    return usualKindOf(name) ?? name;
   };
 
   const seen = traffic.byKind.flatMap((count, kind) => (count > 0 ? nameOf(kind) : []));

@@ -14,7 +14,7 @@ import { SPLIT_NODES_LIMIT, areOnOtherSides } from "../../../stream/splits/index
 import {
   type EventMessage,
   STAGGER_MS,
-  isReply,
+  readsAsReply,
   originTraits,
 } from "../../../../../viewer/core/protocol/index.ts";
 import { type Detector, Findings, type Moment, FINDING_DEFAULTS } from "./findings.ts";
@@ -147,7 +147,7 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
   readonly #ofLeaders = new Set<string>();
 
   onSent({ source, target, details, outcome = "delivered" }: EventMessage, at: Instant): void {
-    if (this.#since.size === 0 || outcome !== "delivered" || !isReply(details)) return;
+    if (this.#since.size === 0 || outcome !== "delivered" || !readsAsReply(details)) return;
     const key = linkKey(source, target);
     if (!this.#ofLeaders.has(key)) return;
     this.#since.set(key, at);

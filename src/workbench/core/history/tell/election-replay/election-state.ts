@@ -14,7 +14,7 @@ import {
   type LogPosition,
   LATE_REPORT_MS,
   isLeaderKind,
-  knownKindOf,
+  usualKindOf,
   positionOf,
 } from "../../../../../viewer/core/protocol/index.ts";
 import { type Campaign, type VoteAnswer, isSurelyAnswerTo } from "./campaigns.ts";
@@ -237,7 +237,7 @@ export class ElectionState {
   /** A new leader's first call to each member. */
   firstCalls(leader: string, wonAt: Instant): readonly StepMessage[] {
     const calls = this.#messagesIn(wonAt, instant(wonAt + LATE_REPORT_MS)).filter(
-      ({ source, details }) => source === leader && isLeaderKind(knownKindOf(details) ?? ""),
+      ({ source, details }) => source === leader && isLeaderKind(usualKindOf(details) ?? ""),
     );
     return [...groupBy(calls, ({ target }) => target).values()].flatMap((all) => all.slice(0, 1));
   }

@@ -5,7 +5,7 @@ import {
   LATE_REPORT_MS,
   electionKindOf,
   isLeaderKind,
-  knownKindOf,
+  usualKindOf,
 } from "../../../../../viewer/core/protocol/index.ts";
 import type { Campaign } from "./campaigns.ts";
 
@@ -31,7 +31,7 @@ function findLearning(
   for (let record = first.record - 1; record >= oldest; record -= 1) {
     const { source = "", target, details = "", outcome } = eventLog.eventAt(record) ?? {};
     if (target !== node && target !== newcomer) continue;
-    const isLeaders = isLeaderKind(knownKindOf(details) ?? "");
+    const isLeaders = isLeaderKind(usualKindOf(details) ?? "");
     if (target === newcomer && (isLeaders || electionKindOf(details) === "request")) {
       knowing.add(source);
     }

@@ -6,12 +6,11 @@ import {
   isLeading,
 } from "../../../../../viewer/core/cluster/index.ts";
 import {
-  KNOWN_KINDS,
   electionKindOf,
   isHeartbeat,
-  isReply,
   preVoteKindOf,
-  requestKindOf,
+  readsAsReply,
+  usualKindOf,
   LATE_REPORT_MS,
 } from "../../../../../viewer/core/protocol/index.ts";
 import {
@@ -206,7 +205,7 @@ export function isWin({ before, after }: ChangeRecord): boolean {
  * know, and undefined for ordinary traffic such as heartbeats.
  */
 export function replayKindOf(details: string): MessageRecord["kind"] | undefined {
-  const isKnown = (KNOWN_KINDS as readonly string[]).includes(requestKindOf(details));
+  const isKnown = usualKindOf(details) !== undefined;
   const kind = electionKindOf(details) ?? preVoteKindOf(details);
   return kind ?? (isKnown || isHeartbeat(details) ? undefined : "unknown");
 }
@@ -234,7 +233,7 @@ export function readMessage(
       details,
       ...(label !== undefined && { label }),
       latencyMs,
-      isReply: kind === "reply" || isReply(details),
+      isReply: kind === "reply" || readsAsReply(details),
       isPreVote: facts?.isPreVote === true || preVoteKindOf(details) !== undefined,
       isLost: outcome !== "delivered",
       ...(isGranted !== undefined && { vote: isGranted ? "granted" : "refused" }),

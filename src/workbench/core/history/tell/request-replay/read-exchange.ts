@@ -6,7 +6,11 @@
 import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
 import { type Cluster, isLeading } from "../../../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
-import { isLeaderReply, isReply } from "../../../../../viewer/core/protocol/index.ts";
+import {
+  isLeaderReply,
+  readsAsReply,
+  usualKindOf,
+} from "../../../../../viewer/core/protocol/index.ts";
 import type { StepMessage } from "../../../../../viewer/core/picture/overlays/index.ts";
 import { SEARCH_LIMIT, type WriteRequest, recordAfter } from "./write-requests.ts";
 
@@ -75,15 +79,16 @@ function readHabits(eventLog: EventLog, { record: end, at, target: leader }: Tim
 
   for (let record = begin; record < end; record += 1) {
     const event = eventLog.eventAt(record);
+    const kind = usualKindOf(event?.details ?? "");
     if (event === undefined) {
       // A new leader, or one that was out of sight, has not shown its heartbeats yet.
       isWatched &&= !isInterruption(eventLog, record, leader);
-    } else if (event.details === "write-request") {
+    } else if (kind === "write-request") {
       lastRequestAt = event.at;
     } else if (event.source === leader) {
-      if (event.details === CALL && at - event.at <= EXCHANGE_MS) justCalled.add(event.target);
-      hasHeartbeats ||= event.details === "heartbeat";
-      hasIdleCalls ||= event.details === CALL && event.at - lastRequestAt > EXCHANGE_MS;
+      if (kind === CALL && at - event.at <= EXCHANGE_MS) justCalled.add(event.target);
+      hasHeartbeats ||= kind === "heartbeat";
+      hasIdleCalls ||= kind === CALL && event.at - lastRequestAt > EXCHANGE_MS;
     } else {
       hadAnswers ||= event.target === leader && isLeaderReply(event.details);
     }
@@ -111,11 +116,12 @@ function readSequel(eventLog: EventLog, request: TimedMessage, now: Instant) {
     if (message === undefined) continue;
 
     const { source, target, details, isLost } = message;
-    if (details === "write-request") {
+    const kind = usualKindOf(details);
+    if (kind === "write-request") {
       nextRequest = Math.min(nextRequest, record);
-    } else if (details === CALL && source === leader && ![leader, ""].includes(target)) {
+    } else if (kind === CALL && source === leader && ![leader, ""].includes(target)) {
       if (!calls.has(target)) calls.set(target, message);
-    } else if (details === `${CALL}-reply` && target === leader && !isLost) {
+    } else if (kind === `${CALL}-reply` && target === leader && !isLost) {
       if (calls.has(source) && !answers.has(source)) answers.set(source, message);
     }
   }
@@ -140,5 +146,5 @@ function messageAt(eventLog: EventLog, record: number): TimedMessage | undefined
 
   const { at, source, target, details, outcome } = event;
   const isLost = outcome !== "delivered";
-  return { record, at, source, target, details, isReply: isReply(details), isLost };
+  return { record, at, source, target, details, isReply: readsAsReply(details), isLost };
 }

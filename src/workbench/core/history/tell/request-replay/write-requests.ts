@@ -5,6 +5,7 @@ import {
   RECORD,
   instantOfRecord,
 } from "../../../../../viewer/core/event-log/index.ts";
+import { usualKindOf } from "../../../../../viewer/core/protocol/index.ts";
 import { BURST_PAUSE_MS, LONGEST_BURST_MS } from "../../detect/replicated-log/index.ts";
 
 /** No search reads more records than this. A cluster that sends so many is not quiet. */
@@ -35,13 +36,16 @@ export function* findRequestsAmong(
   begin: number,
   end: number,
 ): Generator<WriteRequest, undefined> {
-  const kind = eventLog.kinds.find("write-request");
-  if (kind === undefined) return;
+  const { columns, kinds } = eventLog;
+  const requestKinds = new Set<number | undefined>();
+  for (let kind = 0; kind < kinds.size; kind += 1) {
+    if (usualKindOf(kinds.textOf(kind)) === "write-request") requestKinds.add(kind);
+  }
+  if (requestKinds.size === 0) return;
 
-  const { columns } = eventLog;
   for (let record = end - 1; record >= Math.max(begin, end - SEARCH_LIMIT); record -= 1) {
     const index = eventLog.indexOf(record);
-    if (columns.kind[index] !== kind || columns.record[index] !== RECORD.event) continue;
+    if (!requestKinds.has(columns.kind[index]) || columns.record[index] !== RECORD.event) continue;
 
     // A request that fails may be reported a second time.
     if (eventLog.sentAs(record) === undefined) {

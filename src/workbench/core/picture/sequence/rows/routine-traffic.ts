@@ -1,8 +1,7 @@
 /** Recognises routine traffic by its rate and rhythm, and knows when the next heartbeat is due. */
 import {
-  electionKindOf,
   isHeartbeat,
-  knownKindOf,
+  usualKindOf,
   readsAsReply,
 } from "../../../../../viewer/core/protocol/index.ts";
 import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
@@ -91,7 +90,7 @@ export class RoutineTraffic {
 function trafficOf(kind: string): KindTraffic {
   return {
     isHeartbeat: isHeartbeat(kind),
-    runs: (knownKindOf(kind) ?? electionKindOf(kind)) === undefined ? new Map() : undefined,
+    runs: usualKindOf(kind) === undefined ? new Map() : undefined,
     isReply: readsAsReply(kind),
     steadyUntil: -Infinity,
     second: 0,

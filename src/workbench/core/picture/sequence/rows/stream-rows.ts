@@ -6,9 +6,8 @@
 import { firstIndexWhere } from "../../../../../viewer/core/base/index.ts";
 import { type ClusterChange, statusOf } from "../../../../../viewer/core/cluster/index.ts";
 import {
-  electionKindOf,
   isReplyTo,
-  knownKindOf,
+  usualKindOf,
   requestKindOf,
   followsLeader,
 } from "../../../../../viewer/core/protocol/index.ts";
@@ -360,7 +359,7 @@ export function countRowsBegunBy(rows: readonly SequenceRow[], at: number): numb
 function hasEvenHeartbeats({ messages, edges }: SharedRow): boolean {
   if (messages.count < 2) return false;
   const spread = Math.max(...edges.values()) - Math.min(...edges.values());
-  return spread <= 1 && knownKindOf(requestKindOf(messages.event.details)) === "heartbeat";
+  return spread <= 1 && usualKindOf(requestKindOf(messages.event.details)) === "heartbeat";
 }
 
 /** Whether a row's messages came only for a moment, as those of a write do. Their end is no news. */
@@ -376,7 +375,6 @@ function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
   const { at, source, target, details } = sent.event;
   if (sent.isReply || sent.links[0]?.isLost === true) return rows.length;
 
-  const isVote = electionKindOf(details) === "request";
   let unanswered = 0;
   for (let index = Math.max(0, rows.length - PAIRING.rows); index < rows.length; index++) {
     const { messages, last = 0 } = rows[index] ?? {};
@@ -386,7 +384,7 @@ function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
     if (!messages.links.some((link) => link.source === from && link.target === to)) continue;
 
     const kind = messages.event.details;
-    const isAnswer = isReplyTo(kind, details) || (isVote && electionKindOf(kind) === "reply");
+    const isAnswer = isReplyTo(kind, details);
     if (kind !== details && !isAnswer) continue;
 
     if (!messages.isReply) {
