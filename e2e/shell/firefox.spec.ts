@@ -62,7 +62,7 @@ test("in Firefox: a live cluster and its past, a lesson, a file", async ({
   await test.step("the classroom file plays and saves itself, without a network", async () => {
     await firefox.goOffline();
     await firefox.open(pathToFileURL(`${PAGE}/index.html`).href);
-    expect(await firefox.text()).toContain("This page needs a web server");
+    expect(await firefox.text()).toContain("this page needs a web server");
     for (const error of firefox.errors.splice(0)) expect(error).toContain("CORS request not http");
     await firefox.open(pathToFileURL(`${PAGE}/../raftglass-classroom.html`).href);
     await expect.poll(() => firefox.text()).toContain("Crash S1");

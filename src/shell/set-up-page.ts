@@ -1,10 +1,13 @@
 /** Applies the options in the page's address, keeps its title current, and caches it. */
+import { holdRecordingUntilSeen } from "../workbench/app/embed/hold-recording.ts";
+import { isFramed } from "../viewer/app/input/focus.ts";
 import type { RunningApp } from "./create-app.ts";
 import {
   LECTURE_RUN,
   asksForOperatorView,
   readAddress,
   readMetaTag,
+  awaitFirstSight,
 } from "../workbench/app/browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
 import { followReplayLinks } from "../workbench/app/slow-motion/index.ts";
@@ -17,6 +20,11 @@ import { cacheForOffline, openLaunchedFiles } from "../workbench/app/offline/off
 export function setUpPage(app: RunningApp): void {
   const { store, actions } = app;
   const { isEmbedded, compare, line } = readAddress();
+
+  if (isFramed()) {
+    awaitFirstSight();
+    holdRecordingUntilSeen(store);
+  }
 
   const updateTitle = (): void => {
     const title = pageTitle(store.getState());

@@ -22,7 +22,7 @@ import {
   encodeRun,
   inMilliseconds,
 } from "../../core/simulation/index.ts";
-import { LECTURE_RUN, readAddress } from "../../../workbench/app/browser/index.ts";
+import { LECTURE_RUN, readAddress, whenSeen } from "../../../workbench/app/browser/index.ts";
 import {
   type PageContextValue,
   usePage,
@@ -154,8 +154,10 @@ async function openLectureRun(requested: LessonPlace, page: PageContextValue): P
   const before = simulationOf(store.getState())?.state;
   await waitInSession(session, store, (now) => simulationOf(now)?.state !== before);
 
-  if (from === undefined && isCurrent(requested, session, store)) {
-    controls?.playFor(duration(inMilliseconds(until)));
+  if (from === undefined) {
+    whenSeen(() => {
+      if (isCurrent(requested, session, store)) controls?.playFor(duration(inMilliseconds(until)));
+    });
   }
 
   return true;

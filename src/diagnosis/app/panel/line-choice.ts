@@ -1,4 +1,5 @@
 /** Lets cards and lists choose a log line, which the panel of log lines then shows. */
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import type { LinePlace, LogHistory } from "../../core/logs/index.ts";
 import { START, instant } from "../../../viewer/core/base/index.ts";
 import type { Evidence } from "../../../viewer/core/protocol/index.ts";
@@ -20,7 +21,7 @@ export function showQuote(actions: LogLineActions, history: LogHistory, quote?: 
 export function openLine(actions: LogLineActions, line: TimedLine | undefined): void {
   if (line !== undefined) chooseLine(actions, line);
   // The button that opened the panel disappears, so the focus moves to its tab.
-  document.querySelector<HTMLElement>('[data-tab="logs"]')?.focus();
+  moveFocus(document.querySelector<HTMLElement>('[data-tab="logs"]'));
   actions.setTab("logs");
 }
 

@@ -1,4 +1,5 @@
 /** Watches the settings that affect a canvas: its size, theme, pixel ratio and reduced motion. */
+import { isFramed } from "../input/focus.ts";
 import { type Size, clamp } from "../../core/base/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 
@@ -52,6 +53,9 @@ export function watchPage(host: HTMLElement, changed: () => void): PageEnvironme
       return size;
     },
     get pixelRatio() {
+      // A slide may magnify its frame, which the frame can't measure. A ratio above 2 would look
+      // jagged where it isn't magnified.
+      if (isFramed()) return MOST_PIXEL_RATIO * scale;
       return Math.min(MOST_PIXEL_RATIO, window.devicePixelRatio) * scale;
     },
     get scale() {

@@ -4,6 +4,7 @@
  * the nodes, edges and packets (graph-canvas.ts). The loop sleeps while nothing moves, or while the
  * browser animates the packets.
  */
+import { moveFocus } from "../input/focus.ts";
 import { type Instant, clamp } from "../../core/base/index.ts";
 import { type Layout, createLayout } from "../../core/picture/layout/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
@@ -116,7 +117,7 @@ class CanvasStage implements Stage {
     this.fit();
     this.#onPositionsChanged();
     // The reset button is about to disappear, so move the focus to the graph.
-    this.#host.focus({ preventScroll: true });
+    moveFocus(this.#host, { preventScroll: true });
   }
 
   zoomBy(factor: number): void {

@@ -30,3 +30,4 @@ export { readMetaTag } from "../sources/meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";
 export { keepScreenAwake } from "./wake-lock.ts";
 export { onCanvasReset } from "./canvas-reset.ts";
+export { awaitFirstSight, markSeen, useIsSeen, whenSeen } from "./first-sight.ts";

@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { duration, displayText } from "../../../viewer/core/base/index.ts";
 import { type Capture, captureOf } from "./capture.ts";
 import { KEPT_BYTES } from "./closed-sessions.ts";
@@ -48,7 +49,7 @@ export function LastSession({ onOpened }: { onOpened: () => void }) {
     // The Delete button is about to disappear, so move the focus to the checkbox, once the dialog
     // lets it go. The usual target, the play button, doesn't exist on the start page.
     flushSync(() => setAsked(undefined));
-    checkbox.current?.focus();
+    moveFocus(checkbox.current);
     void (asked === "turnOff" ? capture.setSavesSessions(false) : capture.deleteSessions());
   };
 

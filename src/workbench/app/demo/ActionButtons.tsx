@@ -1,5 +1,6 @@
 /** The buttons that act on the demo's cluster, or on the member or link that is selected. */
 import type { ReactNode } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import type { DemoAction, MemberAction } from "../../../viewer/core/protocol/index.ts";
 import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
@@ -170,7 +171,7 @@ function Selection() {
     actions.select(undefined);
     actions.leaveInspector();
     // This button is about to disappear.
-    document.getElementById("graph")?.focus({ preventScroll: true });
+    moveFocus(document.getElementById("graph"), { preventScroll: true });
   };
   return <SelectionChip name={name} onDeselect={deselect} />;
 }

@@ -1,4 +1,5 @@
 /** The buttons that only the page of `raftglass demo` has. */
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { readAddress } from "../browser/index.ts";
 import { serverFacts } from "../sources/index.ts";
 import { hostAndPort } from "../../../viewer/app/socket/index.ts";
@@ -48,7 +49,7 @@ export function DemoSkipLink() {
  */
 function focusActions(event: { preventDefault(): void }): void {
   event.preventDefault();
-  document.querySelector<HTMLElement>(".demo-actions > button")?.focus();
+  moveFocus(document.querySelector<HTMLElement>(".demo-actions > button"));
 }
 
 /**

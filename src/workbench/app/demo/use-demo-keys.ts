@@ -1,5 +1,6 @@
 /** The demo's keyboard shortcuts: one for each action, and Escape to clear the selection. */
 import { useEffect } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import type { DemoAction } from "../../../viewer/core/protocol/index.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
 import type { AppState } from "../store/index.ts";
@@ -32,7 +33,7 @@ function useEscapeToDeselect(): void {
     if (key !== "Escape") return;
     if (!document.activeElement?.closest(DESELECTING_CONTROLS)) return;
     actions.select(undefined);
-    document.getElementById("graph")?.focus({ preventScroll: true });
+    moveFocus(document.getElementById("graph"), { preventScroll: true });
   });
 }
 

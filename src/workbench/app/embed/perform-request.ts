@@ -1,4 +1,5 @@
 /** Performs a request of the embedding page; returns a sentence if that is impossible. */
+import { markSeen } from "../browser/index.ts";
 import { instant } from "../../../viewer/core/base/index.ts";
 import { parseExporters } from "../../../viewer/app/socket/index.ts";
 import type { Actions, LessonPlace, AppStore } from "../store/index.ts";
@@ -16,6 +17,8 @@ export async function performRequest(
   deps: RequestDeps,
 ): Promise<string | undefined> {
   if (request.type === "ping") return undefined;
+  // The page around has taken over, and decides what plays when.
+  markSeen();
   if (request.type === "load") return open(request.load, deps);
 
   const { store, actions } = deps;

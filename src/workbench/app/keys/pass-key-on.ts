@@ -1,4 +1,5 @@
 /** Passes a key on to a part of the page that is about to be shown. */
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import type { KeyPress } from "../../../viewer/app/input/key-press.ts";
 import { actionOf } from "../../../viewer/app/input/key-table.ts";
 import { GRAPH_KEYS, PAGE_KEYS } from "./keys.ts";
@@ -31,7 +32,7 @@ export function passKeyOn(
   const press = (frames: number): void => {
     const part = document.querySelector<HTMLElement>(PARTS[to]);
     if (part === null && frames < MOST_FRAMES) requestAnimationFrame(() => press(frames + 1));
-    part?.focus();
+    moveFocus(part);
     const init = { key, code, shiftKey, altKey, bubbles: true, cancelable: true };
     part?.dispatchEvent(new KeyboardEvent("keydown", init));
   };

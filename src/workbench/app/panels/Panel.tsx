@@ -1,6 +1,7 @@
 /** The panel beside the picture, with its tabs. */
 import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
 import { flushSync } from "react-dom";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { ErrorBoundary } from "../ui/ErrorBoundary.tsx";
 import type { PanelTab } from "../store/index.ts";
 import { pageText } from "../ui/page.text.ts";
@@ -27,13 +28,13 @@ export function Panel(props: { tab: PanelTab; children: ReactNode }) {
     if (next === undefined) return;
     event.preventDefault();
     actions.setTab(next);
-    list.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
+    moveFocus(list.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`));
   };
 
   const fold = (): void => {
     flushSync(() => actions.setPanelOpen(false));
-    document.querySelector<HTMLElement>(".to-incidents")?.focus();
-    if (tab === "events") document.querySelector<HTMLElement>(".to-messages")?.focus();
+    moveFocus(document.querySelector<HTMLElement>(".to-incidents"));
+    if (tab === "events") moveFocus(document.querySelector<HTMLElement>(".to-messages"));
   };
 
   return (

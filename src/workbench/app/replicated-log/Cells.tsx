@@ -7,6 +7,7 @@ import {
   useRef,
   useState,
 } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { clamp } from "../../../viewer/core/base/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import { actionOf } from "../../../viewer/app/input/key-table.ts";
@@ -86,7 +87,7 @@ function useCellControls({ rows, followed }: CellsPicture) {
   const opener = useRef<Element | null>(null);
   useEffect(() => {
     if (followed !== undefined) return;
-    if (opener.current instanceof HTMLElement) opener.current.focus({ preventScroll: true });
+    if (opener.current instanceof HTMLElement) moveFocus(opener.current, { preventScroll: true });
     opener.current = null;
   }, [followed]);
 
@@ -124,7 +125,7 @@ function useCellControls({ rows, followed }: CellsPicture) {
         const [down, right] = MOVES[action];
         const next = (line + down) * COLUMNS + clamp(column + right, 0, COLUMNS - 1);
         const grid = event.currentTarget.closest("[role=grid]");
-        grid?.querySelectorAll<HTMLElement>("[role=gridcell]")[next]?.focus();
+        moveFocus(grid?.querySelectorAll<HTMLElement>("[role=gridcell]")[next]);
       },
     };
   };

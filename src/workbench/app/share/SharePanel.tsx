@@ -3,6 +3,7 @@
  * replaces the side panel while it is open.
  */
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import type { Stage } from "../../../viewer/app/graph/index.ts";
 import { createImageComposer } from "./image-scene.ts";
 import { hasLiveLink } from "./has-live-link.ts";
@@ -42,7 +43,7 @@ export function SharePanel({ stage }: { stage: Stage | undefined }) {
   useEffect(() => {
     const element = panel.current;
     // Focus the panel, so that Esc closes it and Tab moves into it.
-    element?.focus();
+    moveFocus(element);
 
     const onKeyDown = (event: KeyboardEvent): void => {
       const isAbove =

@@ -1,5 +1,7 @@
 /** The controls of slow motion, in the time bar's place. It also plays the steps. */
 import { type ReactNode, useEffect } from "react";
+import { useIsSeen } from "../browser/index.ts";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { PLAYBACK_KEYS, SEEK_KEYS, SLOW_MOTION_KEYS } from "../keys/keys.ts";
 import { STEPPER } from "../../../viewer/app/input/double-click.ts";
 import { Button, Icon, IconButton, StepDots } from "../ui/controls/index.ts";
@@ -60,8 +62,9 @@ export function StepDock(props: {
     },
   );
 
+  const isSeen = useIsSeen();
   // Playback waits while the share panel is open, because its link names the step in view.
-  usePlaying(slowMotion?.isPlaying === true && !isSharing);
+  usePlaying(slowMotion?.isPlaying === true && !isSharing && isSeen);
   if (slowMotion === undefined) return null;
 
   const { step, isPlaying } = slowMotion;
@@ -147,12 +150,9 @@ function usePlaying(isPlaying: boolean): void {
   }, [store]);
 }
 
-/**
- * Focuses the play button, because the button that started slow motion is gone. It does nothing if
- * the document lacks the focus, so that an embedded page doesn't take it from its host.
- */
+/** Focuses the play button, because the button that started slow motion is gone. */
 function takeFocus(button: HTMLElement | null): void {
-  if (document.hasFocus()) button?.focus({ preventScroll: true });
+  moveFocus(button, { preventScroll: true });
 }
 
 function Progress({ replay, step, count }: SlowMotion & { count: number }) {

@@ -1,5 +1,6 @@
 /** All steps of an election or a write, in a row that scrolls. It is one tab stop. */
 import { type CSSProperties, useLayoutEffect, useRef } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import { cssColor, kindStyle, termColor } from "../../../viewer/core/picture/theme/index.ts";
 import { Button, Icon, StatusGlyph, VoteMark, WholeNames } from "../ui/controls/index.ts";
@@ -16,7 +17,7 @@ export function StepStrip({ replay, step: current }: SlowMotion) {
     const row = strip.current;
     const button = row?.children[current];
     if (!row || !(button instanceof HTMLElement)) return undefined;
-    if (row.contains(document.activeElement)) button.focus({ preventScroll: true });
+    if (row.contains(document.activeElement)) moveFocus(button, { preventScroll: true });
     const observer = new ResizeObserver(() => reveal(row, button));
     observer.observe(row);
     return () => observer.disconnect();

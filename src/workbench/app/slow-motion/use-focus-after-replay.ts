@@ -1,5 +1,6 @@
 /** Gives the focus back to the button that started slow motion, when that ends. */
 import { useEffect, useLayoutEffect, useRef } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { useAppStore, usePage } from "../ui/page/index.ts";
 import { passFocusOn } from "../ui/pass-focus-on.ts";
 
@@ -37,6 +38,6 @@ function returnFocus(opener: Element | null): void {
   const button = opener?.matches(BESIDE_SENTENCE)
     ? document.querySelector(BESIDE_SENTENCE)
     : opener;
-  if (button instanceof HTMLElement) button.focus({ preventScroll: true });
+  if (button instanceof HTMLElement) moveFocus(button, { preventScroll: true });
   if (document.activeElement === document.body) passFocusOn();
 }

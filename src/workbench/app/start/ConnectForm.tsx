@@ -1,5 +1,6 @@
 /** Connects to a host that the viewer enters, or to a recent one; says how to start an exporter. */
 import { useId, useRef, useState } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { displayText, trimAddress } from "../../../viewer/core/base/index.ts";
 import { startText } from "./start.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
@@ -83,7 +84,7 @@ function RecentHosts({ onConnect }: { onConnect: (url: string) => void }) {
               label={text.forget(displayText(url, URL_LENGTH))}
               onClick={() => {
                 // This button is about to disappear, so the field above gets the focus.
-                list.current?.closest(".connect")?.querySelector("input")?.focus();
+                moveFocus(list.current?.closest(".connect")?.querySelector("input"));
                 actions.forgetRecent(url);
               }}
             />

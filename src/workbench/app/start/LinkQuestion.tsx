@@ -1,5 +1,6 @@
 /** Asks whether a link may open something from another server. */
 import { useEffect, useId, useRef } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { displayText, splitAddresses } from "../../../viewer/core/base/index.ts";
 import { withoutToken } from "../../../viewer/app/socket/index.ts";
 import { startText } from "./start.text.ts";
@@ -32,7 +33,7 @@ export function LinkQuestion({ url }: { url: string }) {
   const decline = useRef<HTMLButtonElement>(null);
 
   // Focus “Not now”, so that pressing Enter by mistake connects to nothing.
-  useEffect(() => decline.current?.focus(), []);
+  useEffect(() => moveFocus(decline.current), []);
   return (
     <section className="question" aria-labelledby={title}>
       <h2 id={title}>

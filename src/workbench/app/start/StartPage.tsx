@@ -1,5 +1,6 @@
 /** The page without a source: everything that can be opened, and an example of what it shows. */
 import { useRef } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { pageText } from "../ui/page.text.ts";
@@ -51,7 +52,7 @@ export function StartPage({ onHelp }: { onHelp: () => void }) {
         <div className="start-choices">
           <ErrorMessage
             className="here"
-            returnFocus={() => start.current?.querySelector("input")?.focus()}
+            returnFocus={() => moveFocus(start.current?.querySelector("input"))}
           />
           {urlToConfirm === undefined ? (
             <SourceForm onOpened={doNothing} />

@@ -1,5 +1,6 @@
 /** The buttons and grips of the marked time range, and the name of the chosen marker. */
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import type { TimelineStage, TimeRangeEnd, TimeRangeInView } from "./canvas/index.ts";
 import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
 import { TIMELINE_KEYS } from "../keys/keys.ts";
@@ -81,7 +82,7 @@ export function MarkerName(props: {
   const returnFocus = (): void => {
     const { current } = before;
     if (current instanceof HTMLElement && current.isConnected && current !== document.body) {
-      current.focus();
+      moveFocus(current);
     } else {
       passFocusOn();
     }

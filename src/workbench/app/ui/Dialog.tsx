@@ -1,5 +1,6 @@
 /** A modal dialog, built on the browser's `<dialog>` element. */
 import { type ReactNode, useId, useLayoutEffect, useRef } from "react";
+import { moveFocus, showModal } from "../../../viewer/app/input/focus.ts";
 import { isRepeatedClick } from "../../../viewer/app/input/double-click.ts";
 import { pageText } from "./page.text.ts";
 import { IconButton } from "./controls/index.ts";
@@ -20,10 +21,10 @@ export function Dialog(props: {
   useLayoutEffect(() => {
     const dialog = element.current;
     if (dialog === null) return undefined;
-    dialog.showModal();
+    showModal(dialog);
     // Focus the first text field, so that the user can type at once. By default the browser would
     // focus the first button.
-    dialog.querySelector<HTMLElement>("input[type=text], [data-focus-first]")?.focus();
+    moveFocus(dialog.querySelector<HTMLElement>("input[type=text], [data-focus-first]"));
     return () => dialog.close();
   }, []);
 

@@ -1,5 +1,6 @@
 /** A button that opens a menu below itself, or above it where there is no room. */
 import { type ReactNode, type RefObject, useState } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { type MenuGroup, MenuList } from "./MenuList.tsx";
 
 export function MenuButton(props: {
@@ -36,7 +37,7 @@ export function MenuButton(props: {
         onKeyDown={({ key }) => (key === "Escape" || key === "Tab") && close()}
         onClick={({ currentTarget }) => {
           if (props.isDisabled === true) return;
-          currentTarget.focus();
+          moveFocus(currentTarget);
           setOpener(opener ? undefined : { current: currentTarget });
         }}
       >
@@ -49,7 +50,7 @@ export function MenuButton(props: {
           at={opener}
           isDetached={props.isDetached}
           onClose={close}
-          returnFocus={() => opener.current.focus()}
+          returnFocus={() => moveFocus(opener.current)}
         />
       )}
     </>

@@ -2,6 +2,7 @@
 import { ControlledMenu, MenuItem as MenuRow, SubMenu } from "@szhsin/react-menu";
 import type { KeyboardEvent, RefObject } from "react";
 import { flushSync } from "react-dom";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import type { Point } from "../../../viewer/core/base/index.ts";
 import { Icon } from "./controls/index.ts";
 
@@ -48,7 +49,7 @@ const WINDOW = {
 const LOOK = { menuClassName: "menu", overflow: "auto", gap: 4 } as const;
 
 /** Focuses the menu as soon as it is mounted, so that no key press goes to the page instead. */
-const focusAtOnce = (menu: HTMLElement | null): void => menu?.focus({ preventScroll: true });
+const focusAtOnce = (menu: HTMLElement | null): void => moveFocus(menu, { preventScroll: true });
 
 export function MenuList({
   name,

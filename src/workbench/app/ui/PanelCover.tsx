@@ -1,6 +1,7 @@
 /** Shows something in the side panel's place until it is closed, such as a full legend. */
 import { type ReactNode, useEffect, useEffectEvent, useRef } from "react";
 import { createPortal } from "react-dom";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 import { IconButton } from "./controls/index.ts";
 import { usePage } from "./page/index.ts";
 
@@ -16,7 +17,7 @@ export function PanelCover(props: {
   const close = useEffectEvent(props.onClose);
 
   useEffect(() => {
-    section.current?.querySelector("button")?.focus();
+    moveFocus(section.current?.querySelector("button"));
     const onKey = (event: KeyboardEvent): void => {
       if (event.key !== "Escape" || document.querySelector("dialog[open],[role=menu]")) return;
       event.stopImmediatePropagation();

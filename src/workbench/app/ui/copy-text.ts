@@ -1,4 +1,5 @@
 /** Copies a text to the clipboard; false if the browser refuses. */
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -22,6 +23,6 @@ function copyBySelection(text: string): boolean {
   // oxlint-disable-next-line typescript/no-deprecated -- the only way without https
   const copied = document.execCommand("copy");
   area.remove();
-  if (focused instanceof HTMLElement) focused.focus();
+  if (focused instanceof HTMLElement) moveFocus(focused);
   return copied;
 }

@@ -3,6 +3,7 @@
  * fall to the body, where the playback keys do nothing.
  */
 import { type RefObject, useEffect, useLayoutEffect } from "react";
+import { moveFocus } from "../../../viewer/app/input/focus.ts";
 
 /** True if the play button should have got the focus, but was not on the page yet. */
 let isWaiting = false;
@@ -22,7 +23,7 @@ export function passFocusOn(): void {
     document.querySelector<HTMLElement>("dialog[open] .transport .play") ??
     document.querySelector<HTMLElement>(".time .play");
   isWaiting = playButton === null;
-  playButton?.focus({ preventScroll: true });
+  moveFocus(playButton, { preventScroll: true });
 }
 
 /** Focuses the play button on mount, if `passFocusOn` was called before the button existed. */

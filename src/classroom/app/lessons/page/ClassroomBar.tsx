@@ -1,5 +1,6 @@
 /** The top bar of lessons and the playground, with the controls for moving between steps. */
 import type { ReactNode } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { updateAddress } from "../../../../workbench/app/browser/index.ts";
 import { StopButton } from "../../../../workbench/app/capture/RecordButton.tsx";
 import { headerText } from "../../../../workbench/app/header/header.text.ts";
@@ -107,7 +108,7 @@ export function LessonBar(props: { found: StepInLesson | undefined; onProject: (
 
 /** Called when a lesson opens, so that screen readers announce its title. */
 function focusTitle(title: HTMLHeadingElement | null): void {
-  title?.focus({ preventScroll: true });
+  moveFocus(title, { preventScroll: true });
 }
 
 /** The steps as a row of marks, with an invisible `select` on top. */

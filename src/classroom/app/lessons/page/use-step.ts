@@ -4,7 +4,7 @@
  */
 import { useEffect, useEffectEvent, useMemo, useState } from "react";
 import { type Instant, duration, since } from "../../../../viewer/core/base/index.ts";
-import { setHash } from "../../../../workbench/app/browser/index.ts";
+import { setHash, useIsSeen } from "../../../../workbench/app/browser/index.ts";
 import type { LessonPlace, AppState } from "../../../../workbench/app/store/index.ts";
 import { type SimulationState, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { useActions, usePage, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
@@ -79,9 +79,10 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
     const playsByItself = place.part === undefined && place.isSteered !== true;
     if (playsByItself || hasJustAnswered) playTo(store.getState(), end);
   });
+  const isSeen = useIsSeen();
   useEffect(() => {
-    if (isOpen) playOn(playsTo);
-  }, [isOpen, playsTo]);
+    if (isOpen && isSeen) playOn(playsTo);
+  }, [isOpen, isSeen, playsTo]);
 
   // A step with a question is finished by its answer, and any other by watching it to its end or
   // skipping there. Arriving at a step's end by Back or by a link finishes nothing.

@@ -1,5 +1,6 @@
 /** The editor of a caption and its question. What is typed goes into the run at once. */
 import { type ChangeEvent, type KeyboardEvent, useState } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { CAPTION_LIMITS, type Microseconds, captionLine } from "../../../core/simulation/index.ts";
 import { addressOfRun } from "../../../../workbench/app/browser/links.ts";
 import { Button } from "../../../../workbench/app/ui/controls/index.ts";
@@ -179,5 +180,5 @@ function AnswerFields(props: {
 }
 
 function focus(field: HTMLElement | null): void {
-  field?.focus();
+  moveFocus(field);
 }

@@ -1,5 +1,6 @@
 /** The form that starts a cluster from a table of logs. */
 import { type SubmitEvent, useId } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { briskCluster } from "../../../core/exercises/index.ts";
 import {
   type TimedAction,
@@ -13,7 +14,7 @@ import { closeSide, setTypedLogs, usePlayground, useStateBy } from "../playgroun
 import { namedLogsOf } from "./given-answers.ts";
 import { givenText as text } from "./given.text.ts";
 
-const focus = (field: HTMLElement | null): void => field?.focus();
+const focus = (field: HTMLElement | null): void => moveFocus(field);
 
 export function GivenForm() {
   const actions = useActions();

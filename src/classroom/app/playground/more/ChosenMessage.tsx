@@ -1,5 +1,6 @@
 /** A message in flight: its fields, and buttons to drop or delay it. */
 import { useEffect, useRef, useState } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { since } from "../../../../viewer/core/base/index.ts";
 import { inMilliseconds } from "../../../core/simulation/index.ts";
 import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
@@ -28,11 +29,11 @@ export function ChosenMessage() {
 
   const onDrop = (): void => {
     setDropped(chosen);
-    section.current?.focus();
+    moveFocus(section.current);
   };
 
   useEffect(() => {
-    if (chosen !== undefined) section.current?.focus();
+    if (chosen !== undefined) moveFocus(section.current);
   }, [chosen]);
 
   useEffect(

@@ -3,6 +3,7 @@
  * playground, and a context menu for nodes.
  */
 import { useEffect, useState } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { LESSON_KEYS } from "../../../../workbench/app/keys/keys.ts";
 import type { Point } from "../../../../viewer/core/base/index.ts";
 import { forgetOperatorView } from "../../../../workbench/app/browser/index.ts";
@@ -100,7 +101,7 @@ export function NodeMenu({ stage }: { stage: StageControls }) {
       groups={[{ title: server.name, items: [...items, rest] }]}
       at={at}
       onClose={() => setAt(undefined)}
-      returnFocus={() => document.getElementById("graph")?.focus()}
+      returnFocus={() => moveFocus(document.getElementById("graph"))}
     />
   );
 }

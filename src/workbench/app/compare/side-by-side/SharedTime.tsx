@@ -1,6 +1,7 @@
 /** The playback buttons, clock, keys and timeline that move both recordings together. */
 import { useCallback, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
 import { displayText, requireValue } from "../../../../viewer/core/base/index.ts";
 import { actionOf, shortcutOf } from "../../../../viewer/app/input/key-table.ts";
@@ -48,7 +49,7 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
 
   useTimeKeys(focus, controls, onOtherKey);
   // Focus the play button, because the chooser of recording B had the focus and is now gone.
-  useEffect(() => row.current?.querySelector<HTMLElement>(".play")?.focus(), []);
+  useEffect(() => moveFocus(row.current?.querySelector<HTMLElement>(".play")), []);
 
   return (
     <>

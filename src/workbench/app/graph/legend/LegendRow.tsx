@@ -3,6 +3,7 @@
  * cluster, and what was cut from the names.
  */
 import { useCallback, useId, useRef, useState, useSyncExternalStore } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { hasLearnerRing, shortNamesOf } from "../../../../viewer/core/picture/scene/index.ts";
 import { looksOf } from "../../../../viewer/core/picture/theme/index.ts";
 import { originTraits } from "../../../../viewer/core/protocol/index.ts";
@@ -33,7 +34,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
 
   const close = (): void => {
     setOpen(false);
-    button.current?.focus();
+    moveFocus(button.current);
   };
 
   return (

@@ -2,6 +2,7 @@
  * Lists a card for each incident. While the past is shown, later incidents are listed too, so that
  * the viewer can jump to them.
  */
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import type { Episode } from "../../../core/history/explain/index.ts";
 import { isOutage } from "../../../core/history/tell/cards/index.ts";
 import {
@@ -166,7 +167,7 @@ function useControls(session: Session, listed: readonly Episode[], openId: strin
       watchElection(store, won ?? elections.at(-1));
     };
 
-    return { toggle, watch, focus, moveFocus };
+    return { toggle, watch, focus, moveAmongCards };
   }, [store, actions, session]);
 
   return { controls, tabStop: (listed.find(({ id }) => id === focused) ?? listed[0])?.id };
@@ -180,12 +181,12 @@ const STEPS: Readonly<Record<string, (index: number, count: number) => number>> 
 };
 
 /** Arrow keys move between the cards' buttons. Each button must be in an `h3` inside an `ol`. */
-function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
+function moveAmongCards(event: KeyboardEvent<HTMLButtonElement>): void {
   const step = Object.hasOwn(STEPS, event.key) ? STEPS[event.key] : undefined;
   if (step === undefined) return;
   const buttons = [
     ...(event.currentTarget.closest("ol")?.querySelectorAll<HTMLElement>("h3 button") ?? []),
   ];
   event.preventDefault();
-  buttons[step(buttons.indexOf(event.currentTarget), buttons.length)]?.focus();
+  moveFocus(buttons[step(buttons.indexOf(event.currentTarget), buttons.length)]);
 }

@@ -3,6 +3,7 @@
  * buttons to replay and share the incident.
  */
 import { type KeyboardEvent, type ReactNode, memo, useId, useMemo, useRef } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { episodeExplanations } from "../../../core/history/tell/cards/index.ts";
 import type { Election } from "../../../core/history/explain/index.ts";
 import {
@@ -29,7 +30,7 @@ export interface CardControls {
   readonly toggle: (id: string) => void;
   readonly watch: (id: string) => void;
   readonly focus: (id: string) => void;
-  readonly moveFocus: (event: KeyboardEvent<HTMLButtonElement>) => void;
+  readonly moveAmongCards: (event: KeyboardEvent<HTMLButtonElement>) => void;
 }
 
 /**
@@ -65,7 +66,7 @@ export const CardView = memo(function CardView(props: {
             tabIndex={tabIndex}
             onClick={toggle}
             onFocus={() => controls.focus(id)}
-            onKeyDown={controls.moveFocus}
+            onKeyDown={controls.moveAmongCards}
           >
             <bdi>
               <CardTitle text={props.title} />
@@ -238,6 +239,6 @@ function showMessages(session: Session, actions: Actions, card: IncidentCard) {
     opensAt: card.begin,
   });
   // Switching tabs removes the button that has the focus, so move the focus to the new tab.
-  document.querySelector<HTMLElement>('[data-tab="events"]')?.focus();
+  moveFocus(document.querySelector<HTMLElement>('[data-tab="events"]'));
   actions.setTab("events");
 }

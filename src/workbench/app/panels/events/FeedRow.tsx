@@ -1,5 +1,6 @@
 /** A row of a list of messages: an event, or a sentence about a change. A click opens its JSON. */
 import { type MouseEvent, memo, useId } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { displayText } from "../../../../viewer/core/base/index.ts";
 import { shortNamesOf } from "../../../../viewer/core/picture/scene/index.ts";
 import { type Cluster, statusOf } from "../../../../viewer/core/cluster/index.ts";
@@ -42,7 +43,7 @@ export const FeedRow = memo(function FeedRow(props: {
   const open = ({ currentTarget }: MouseEvent): void => {
     const { session } = store.getState();
     // The dialog gives the focus back to where it was.
-    currentTarget.querySelector("button")?.focus({ preventScroll: true });
+    moveFocus(currentTarget.querySelector("button"), { preventScroll: true });
     actions.openMessage(
       session && { ...sentMessage(session, seq), request: findReplayedRequest(session, seq) },
     );

@@ -1,5 +1,6 @@
 /** The button that opens the panel's list of messages. */
 import { flushSync } from "react-dom";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { OverflowButton } from "../../ui/OverflowButton.tsx";
 import { pageText } from "../../ui/page.text.ts";
 import { useActions } from "../../ui/page/index.ts";
@@ -13,7 +14,7 @@ export function MessagesButton() {
       actions.setSharing(false);
       actions.setTab("events");
     });
-    document.querySelector<HTMLElement>('[data-tab="events"]')?.focus();
+    moveFocus(document.querySelector<HTMLElement>('[data-tab="events"]'));
     // Scroll to the panel, because on a narrow page it opens below the time controls.
     document.querySelector(".panel")?.scrollIntoView({ block: "nearest" });
   };

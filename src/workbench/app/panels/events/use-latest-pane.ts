@@ -1,6 +1,7 @@
 /** Decides whether the latest messages are beside the graph, and remembers if they were folded. */
 import { useState } from "react";
 import { flushSync } from "react-dom";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { readStored, writeStored } from "../../browser/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
@@ -18,7 +19,7 @@ export function useLatestPane(hasRoom: boolean) {
   const toggle = (): void => {
     flushSync(() => setFolded(!isFolded));
     writeStored("latest", isFolded ? "unfolded" : "folded");
-    document.querySelector<HTMLElement>(".latest, .to-latest")?.focus();
+    moveFocus(document.querySelector<HTMLElement>(".latest, .to-latest"));
   };
 
   return { eventLog, isFolded, toggle };

@@ -1,6 +1,7 @@
 /** A row of the node table. */
 import { type KeyboardEvent, memo } from "react";
 import { shallow } from "zustand/shallow";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 import { instantFormat } from "../../store/index.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { NODE_COLUMNS, type NodeColumn, type NodeRowState, cellClass } from "./node-columns.tsx";
@@ -64,5 +65,5 @@ function walk(event: KeyboardEvent<HTMLElement>): void {
   const all = [...rows.querySelectorAll<HTMLElement>(".node-row")];
   event.preventDefault();
   const next = all[all.indexOf(event.currentTarget) + step];
-  next?.querySelector<HTMLElement>(".node-select")?.focus();
+  moveFocus(next?.querySelector<HTMLElement>(".node-select"));
 }

@@ -1,5 +1,6 @@
 /** Gives the focus back to the button that opened a part, when the part is closed. */
 import { useLayoutEffect, useRef } from "react";
+import { moveFocus } from "../../../../viewer/app/input/focus.ts";
 
 /** Restores the focus when `isOpen` turns false. Calls `fallback` if the opener is gone. */
 export function useReturnFocus(isOpen: boolean, fallback: () => void): void {
@@ -15,7 +16,7 @@ export function useReturnFocus(isOpen: boolean, fallback: () => void): void {
 
     // Leave the focus alone if another element has it, such as the button that closed the part.
     if (button === null || document.activeElement !== document.body) return;
-    if (button instanceof HTMLElement) button.focus();
+    if (button instanceof HTMLElement) moveFocus(button);
     if (document.activeElement === document.body) fallback();
   }, [isOpen, fallback]);
 }
