@@ -10,6 +10,7 @@ interface Said {
   readonly at?: number;
   readonly end?: number;
   readonly playing?: boolean;
+  readonly stepped?: boolean;
   readonly sentence?: string;
   readonly source?: string;
   readonly nodes?: readonly object[];

@@ -88,7 +88,9 @@ function PageContent({ graph }: Pick<AppProps, "graph">) {
   useStartButton();
   usePageKey("openHelp", openHelp);
   usePageKey("toggleStageOnly", hasSource ? () => actions.setStageOnly(!stageOnly) : undefined);
-  usePageKey("leaveStageOnly", stageOnly ? () => actions.setStageOnly(false) : undefined);
+  // An embedded page never shows more, so its Esc is free for other things.
+  const hidesPanels = stageOnly && !isEmbedded;
+  usePageKey("leaveStageOnly", hidesPanels ? () => actions.setStageOnly(false) : undefined);
 
   return (
     <>

@@ -1,5 +1,8 @@
 /** Explains the purpose of Raft in one minute: for newcomers, before the first lesson. */
 import { useState } from "react";
+import { isFramed } from "../../../viewer/app/input/focus.ts";
+import type { LessonPlace } from "../../../workbench/app/store/index.ts";
+import { readAddress } from "../../../workbench/app/browser/index.ts";
 import { LESSON_KEYS } from "../../../workbench/app/keys/keys.ts";
 import type { Point } from "../../../viewer/core/base/index.ts";
 import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
@@ -24,12 +27,24 @@ export function Introduction({ projector }: { projector: ProjectorView }) {
   const [stop, setStop] = useState(0);
   const hasMore = projector.isOn && stop < text.parts.length;
   const { before, next } = placeInLecture(INTRODUCTION);
-  const goOn = (): void => (hasMore ? setStop(stop + 1) : actions.setLesson(next ?? STEPS[0]));
-  const leaveBack = before && (() => actions.setLesson(before));
+  const onward = next ?? (readAddress().isEmbedded ? undefined : STEPS[0]);
+
+  /** Shows another part if there is one, or else another step. Returns whether it has. */
+  const go = (part: number | undefined, step: LessonPlace | undefined): boolean => {
+    if (part !== undefined) {
+      setStop(part);
+    } else if (step !== undefined) {
+      actions.setLesson(step);
+    }
+    return (part ?? step) !== undefined;
+  };
+  const earlier = projector.isOn && stop > 0 ? stop - 1 : undefined;
+  const goOn = (): boolean => go(hasMore ? stop + 1 : undefined, onward);
 
   useStepKeys(LESSON_KEYS, {
     goOn,
-    goBack: projector.isOn && stop > 0 ? () => setStop(stop - 1) : leaveBack,
+    // A page of its own keeps Page Up for scrolling, if that leads nowhere else.
+    goBack: (earlier ?? before) !== undefined || isFramed() ? () => go(earlier, before) : undefined,
     toggleProjector: projector.toggle,
     leaveProjector: projector.isOn ? projector.toggle : undefined,
     blank: projector.isOn ? projector.blank : undefined,
@@ -67,12 +82,14 @@ export function Introduction({ projector }: { projector: ProjectorView }) {
               <RichText text={text.summary} />
             </p>
           )}
-          <Button className="button primary lesson-onward" onClick={goOn}>
-            {hasMore || next ? lessonText.onward.next : text.start}{" "}
-            <kbd translate="no" aria-hidden="true">
-              →
-            </kbd>
-          </Button>
+          {(hasMore || onward) && (
+            <Button className="button primary lesson-onward" onClick={goOn}>
+              {hasMore || next ? lessonText.onward.next : text.start}{" "}
+              <kbd translate="no" aria-hidden="true">
+                →
+              </kbd>
+            </Button>
+          )}
         </footer>
       </div>
     </section>

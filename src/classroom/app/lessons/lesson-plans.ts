@@ -85,15 +85,22 @@ export function placeInLecture(
 
 /**
  * Where Back and Next lead from a step: through the lecture if the step is part of one, and
- * otherwise through all lessons.
+ * otherwise through all lessons. An embedded page stays within its lesson or lecture.
  */
-export function navigationOf({ place }: StepInLesson, lecture: Places = readAddress().lecture) {
+export function navigationOf({ place }: StepInLesson, address: LessonAddress = readAddress()) {
+  const { lecture, isEmbedded } = address;
   const isLed = placeInLecture(place, lecture).number > 0;
-  const { next, before } = placeInLecture(place, isLed ? lecture : STEPS);
   /** The steps that the bar lists: all of the lecture's, or else all of this lesson's. */
   const steps = isLed ? lecture : STEPS.filter(({ id }) => id === place.id);
   const { number } = placeInLecture(place, steps);
-  return { steps, number, next, before: before ?? (isLed ? place : INTRODUCTION) };
+  const { next, before } = placeInLecture(place, isLed || isEmbedded ? steps : STEPS);
+  const start = isLed ? place : INTRODUCTION;
+  return { steps, number, next, before: before ?? (isEmbedded ? undefined : start) };
+}
+
+interface LessonAddress {
+  readonly lecture: Places;
+  readonly isEmbedded: boolean;
 }
 
 export function titleOf({ id, step }: LessonPlace): string {

@@ -3,6 +3,7 @@ import { requireValue } from "../../../viewer/core/base/index.ts";
 import { LESSONS } from "../../core/lessons/index.ts";
 import type { LessonPlace } from "../../../workbench/app/store/index.ts";
 import {
+  STEPS,
   findStep,
   instantInStep,
   sheetPlaceOf,
@@ -42,19 +43,21 @@ describe("the places of steps", () => {
   test("lead from the first step of the first lesson to the last one of the last, and back", () => {
     let { place } = stepOf("election", "");
     const seen = [place];
-    for (let next = navigationOf(stepOf(place.id, place.step), []).next; next !== undefined;) {
-      expect(navigationOf(stepOf(next.id, next.step), []).before).toEqual({
+    for (let next = navigationOf(stepOf(place.id, place.step), ALONE).next; next !== undefined;) {
+      expect(navigationOf(stepOf(next.id, next.step), ALONE).before).toEqual({
         ...place,
         part: "end",
       });
       place = next;
       seen.push(place);
-      next = navigationOf(stepOf(place.id, place.step), []).next;
+      next = navigationOf(stepOf(place.id, place.step), ALONE).next;
     }
 
     expect(seen).toHaveLength(LESSONS.flatMap(({ steps }) => steps).length);
   });
 });
+
+const ALONE = { lecture: [], isEmbedded: false };
 
 test("a lecture has its steps in the order of its address, from several lessons", () => {
   const lecture = [
@@ -64,11 +67,16 @@ test("a lecture has its steps in the order of its address, from several lessons"
 
   const first = stepOf("partition", "cut");
   const second = stepOf("election", "votes");
-  expect(navigationOf(first, lecture).next).toEqual(lecture[1]);
-  expect(navigationOf(second, lecture).next).toBeUndefined();
-  expect(navigationOf(second, lecture).before).toEqual({ ...lecture[0], part: "end" });
-  expect(navigationOf(first, lecture).before).toEqual(lecture[0]);
-  expect(navigationOf(stepOf("election", "crash"), lecture).next?.step).toBe("successor");
+  expect(navigationOf(first, { ...ALONE, lecture }).next).toEqual(lecture[1]);
+  expect(navigationOf(second, { ...ALONE, lecture }).next).toBeUndefined();
+  expect(navigationOf(second, { ...ALONE, lecture }).before).toEqual({
+    ...lecture[0],
+    part: "end",
+  });
+  expect(navigationOf(first, { ...ALONE, lecture }).before).toEqual(lecture[0]);
+  expect(navigationOf(stepOf("election", "crash"), { ...ALONE, lecture }).next?.step).toBe(
+    "successor",
+  );
 });
 
 describe("a step with a question", () => {
@@ -155,4 +163,12 @@ describe("the list of lessons", () => {
     const election = requireValue(LESSONS[0], "the first lesson");
     expect(countRight({ finished: [], predicted }, election)).toBe(1);
   });
+});
+
+test("an embedded lesson leads to no other one", () => {
+  const embedded = { ...ALONE, isEmbedded: true };
+  const steps = STEPS.filter(({ id }) => id === "split-vote");
+  const ways = steps.map(({ id, step }) => navigationOf(stepOf(id, step), embedded));
+  expect(ways.map(({ next }) => next)).toEqual([...steps.slice(1), undefined]);
+  expect(ways[0]?.before).toBeUndefined();
 });

@@ -28,6 +28,7 @@ export const lessonText = {
     next: "Next",
     nextLesson: "Next lesson",
     finish: "Finish",
+    end: "The end",
   },
   rightAnswer: "✓ correct",
   wrongAnswer: "✗ your answer",

@@ -22,3 +22,8 @@ export function showModal(dialog: HTMLDialogElement | null): void {
   dialog.showModal();
   dialog.inert = false;
 }
+
+/** Gives the focus to the page around the frame, so that the next key goes there. */
+export function handBackKeys(): void {
+  if (isFramed() && document.hasFocus()) window.parent.focus();
+}

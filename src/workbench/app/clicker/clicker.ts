@@ -102,9 +102,12 @@ export class Clicker {
     if (isRunning) this.#openNext();
   }
 
-  /** Goes to the next step, or else to the next stop, or else lets the picture run. */
-  goOn(): void {
-    if (this.#quiz?.goOn()) return;
+  /**
+   * Goes to the next step, or else to the next stop, or else lets the picture run. Returns whether
+   * any of that was left to do.
+   */
+  goOn(): boolean {
+    if (this.#quiz?.goOn()) return true;
     this.#sumUpBurst();
     const { slowMotion, time, showStep, showNotice } = this.#store.getState();
     const { waiting, putOff } = this.stops.getState();
@@ -116,7 +119,11 @@ export class Clicker {
       const isRunning = slowMotion === undefined && (time?.playing ?? true);
       if (isRunning) showNotice(putOff.length > 0 ? clickerText.onlyButton : clickerText.noNext);
       this.#resume();
+      const hasResumed = this.#store.getState().time?.playing ?? true;
+      return slowMotion !== undefined || (!isRunning && hasResumed);
     }
+
+    return true;
   }
 
   /** Opens the oldest stop that was put off. */
@@ -139,21 +146,28 @@ export class Clicker {
     }
   }
 
-  /** Goes to the previous step, or else to the last step of the previous stop. */
-  goBack(): void {
-    if (this.#quiz?.goBack()) return;
+  /** Goes to the previous step, or else to the last step of the previous stop, if there is one. */
+  goBack(): boolean {
+    if (this.#quiz?.goBack()) return true;
     const { slowMotion, showStep, showNotice } = this.#store.getState();
-    if (slowMotion && slowMotion.step > 0) return showStep(slowMotion.step - 1);
+    if (slowMotion && slowMotion.step > 0) {
+      showStep(slowMotion.step - 1);
+      return true;
+    }
 
     const { shown, waiting } = this.stops.getState();
     const latest = shown.at(-1);
     const inView = latest && slowMotion && isReplayOf(latest, slowMotion) ? [latest] : [];
     const earlier = shown.slice(0, shown.length - inView.length);
     const previous = earlier.at(-1);
-    if (previous === undefined) return showNotice(clickerText.noPrevious);
+    if (previous === undefined) {
+      showNotice(clickerText.noPrevious);
+      return false;
+    }
 
     this.stops.setState({ shown: earlier, waiting: [...inView, ...waiting] });
     this.#open(previous, "last");
+    return true;
   }
 
   #wasSought({ name }: Session, look: { at: Instant; wall: number; speed: number }): boolean {

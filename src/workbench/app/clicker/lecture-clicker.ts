@@ -51,26 +51,33 @@ export class LectureClicker extends Clicker {
     };
   }
 
-  override goOn(): void {
-    const { slowMotion, showNotice } = this.#store.getState();
-    const { chapter, step } = this.#place;
-    if (slowMotion && slowMotion.step < slowMotion.replay.steps.length - 1) return super.goOn();
-
-    if (this.#awaited !== undefined) return showNotice(text.loading);
-    if (!this.#isInView()) return this.#open(chapter, step);
-    if (chapter === CHAPTERS.length - 1) return showNotice(text.last);
-    this.#open(chapter + 1, 0);
+  override goOn(): boolean {
+    const { slowMotion } = this.#store.getState();
+    const hasStep = slowMotion && slowMotion.step < slowMotion.replay.steps.length - 1;
+    return hasStep ? super.goOn() : this.#turnChapter(1);
   }
 
-  override goBack(): void {
-    const { slowMotion, showNotice } = this.#store.getState();
-    const { chapter, step } = this.#place;
-    if (slowMotion && slowMotion.step > 0) return super.goBack();
+  override goBack(): boolean {
+    const { slowMotion } = this.#store.getState();
+    return slowMotion && slowMotion.step > 0 ? super.goBack() : this.#turnChapter(-1);
+  }
 
-    if (this.#awaited !== undefined) return showNotice(text.loading);
-    if (!this.#isInView()) return this.#open(chapter, step);
-    if (chapter === 0) return showNotice(text.first);
-    this.#open(chapter - 1, Infinity);
+  /** Opens the next or the previous chapter, or returns to the one that was left. */
+  #turnChapter(by: 1 | -1): boolean {
+    const { showNotice } = this.#store.getState();
+    const { chapter, step } = this.#place;
+    if (this.#awaited !== undefined) {
+      showNotice(text.loading);
+    } else if (!this.#isInView()) {
+      this.#open(chapter, step);
+    } else if (CHAPTERS[chapter + by] !== undefined) {
+      this.#open(chapter + by, by > 0 ? 0 : Infinity);
+    } else {
+      showNotice(by > 0 ? text.last : text.first);
+      return false;
+    }
+
+    return true;
   }
 
   #await(chapter: number): void {

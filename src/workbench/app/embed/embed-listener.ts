@@ -2,8 +2,9 @@
 import { reportFailure } from "../browser/index.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import { type RequestId, PROTOCOL, readRequest } from "./embed-request.ts";
-import { performRequest } from "./perform-request.ts";
+import { type Outcome, performRequest } from "./perform-request.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
+import { handBackOnSpareKeys } from "./spare-keys.ts";
 import { mayGetLiveData, mayGetResponses, parseOrigins } from "./trusted-origins.ts";
 
 export interface EmbedDeps {
@@ -41,14 +42,14 @@ export function listen(
     send(update);
   });
 
-  const respond = async (id: RequestId, about: string, result: Promise<string | undefined>) => {
-    const sentence = await result.catch(
+  const respond = async (id: RequestId, about: string, result: Promise<Outcome>) => {
+    const outcome = await result.catch(
       (error: unknown) => `The request was not carried out: ${reportFailure(error)}.`,
     );
-    if (sentence !== undefined) {
-      send({ type: "error", id, about, sentence });
+    if (typeof outcome === "string") {
+      send({ type: "error", id, about, sentence: outcome });
     } else {
-      send({ type: about === "ping" ? "pong" : "done", id, about });
+      send({ type: about === "ping" ? "pong" : "done", id, about, ...outcome });
     }
   };
 
@@ -68,6 +69,8 @@ export function listen(
     // Start the regular reports with the first request, which tells us the origin to send them to.
     if (isFirst) page.setInterval(() => reporter.reportChanges(), LOOK_MS);
   });
+
+  handBackOnSpareKeys(store);
 
   // Announce that the frame is ready. This message holds no data, so any origin may read it.
   parent.postMessage({ raftglass: PROTOCOL, type: "ready" }, "*");

@@ -10,6 +10,8 @@ describe("what the page around asks for", () => {
     [{ type: "ping" }, { type: "ping" }],
     [{ type: "play", more: "is ignored" }, { type: "play" }],
     [{ type: "pause" }, { type: "pause" }],
+    [{ type: "next" }, { type: "next" }],
+    [{ type: "previous" }, { type: "previous" }],
     [
       { type: "seek", at: 12.5 },
       { type: "seek", at: 12.5 },

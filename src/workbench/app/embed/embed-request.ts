@@ -41,7 +41,7 @@ const SPEED = v.union([between(0.001, 1_000), between(-1_000, -0.001)]);
 const CONTROL = v.variant(
   "type",
   [
-    v.object({ type: v.picklist(["ping", "play", "pause"]) }),
+    v.object({ type: v.picklist(["ping", "play", "pause", "next", "previous"]) }),
     v.message(
       v.object({ type: v.literal("seek"), at: between(-AT_LIMIT, AT_LIMIT) }),
       "at is the instant to show, in milliseconds.",
@@ -51,7 +51,7 @@ const CONTROL = v.variant(
       "speed is a number from 0.001 to 1000; negative plays backwards.",
     ),
   ],
-  "The types that are understood: ping, load, play, pause, seek, speed.",
+  "The types that are understood: ping, load, play, pause, seek, speed, next, previous.",
 );
 
 const TITLE = v.pipe(

@@ -1,9 +1,10 @@
-/** Performs a request of the embedding page; returns a sentence if that is impossible. */
+/** Performs a request of the embedding page. */
 import { markSeen } from "../browser/index.ts";
 import { instant } from "../../../viewer/core/base/index.ts";
 import { parseExporters } from "../../../viewer/app/socket/index.ts";
 import type { Actions, LessonPlace, AppStore } from "../store/index.ts";
 import type { EmbedRequest, LoadTarget } from "./embed-request.ts";
+import { takeStep } from "./take-step.ts";
 
 interface RequestDeps {
   readonly store: AppStore;
@@ -12,16 +13,20 @@ interface RequestDeps {
   readonly isSameOrigin: boolean;
 }
 
-export async function performRequest(
-  request: EmbedRequest,
-  deps: RequestDeps,
-): Promise<string | undefined> {
+/** A sentence if the request is impossible, or else the answer's further fields, if it has any. */
+export type Outcome = string | { readonly stepped: boolean } | undefined;
+
+export async function performRequest(request: EmbedRequest, deps: RequestDeps): Promise<Outcome> {
   if (request.type === "ping") return undefined;
   // The page around has taken over, and decides what plays when.
   markSeen();
   if (request.type === "load") return open(request.load, deps);
 
   const { store, actions } = deps;
+  if (request.type === "next" || request.type === "previous") {
+    return { stepped: await takeStep(request.type === "next" ? "goOn" : "goBack", store) };
+  }
+
   const { session } = store.getState();
   if (session === undefined) return "Nothing is open yet: send a load first.";
 

@@ -23,7 +23,7 @@ const PLAYHEAD_KEYS = [...PLAYBACK_KEYS, ...SEEK_KEYS] as const;
 
 export function StepDock(props: {
   /** Takes over the keys and buttons that step, and leads on beyond both ends. */
-  clicker: { goOn(): void; goBack(): void } | undefined;
+  clicker: { goOn(): boolean; goBack(): boolean } | undefined;
   children: ReactNode;
 }) {
   const { clicker } = props;
@@ -41,8 +41,13 @@ export function StepDock(props: {
   const isLive =
     useAppStore(({ session }) => session?.name.type === "live") || backToLive !== undefined;
   const isSharing = useAppStore((state) => state.isSharing);
-  const move = (by: number) => actions.showStep((store.getState().slowMotion?.step ?? 0) + by);
   const last = (slowMotion?.replay.steps.length ?? 0) - 1;
+
+  const move = (by: number): boolean => {
+    const step = (store.getState().slowMotion?.step ?? 0) + by;
+    actions.showStep(step);
+    return step >= 0 && step <= last;
+  };
 
   useStepKeys(SLOW_MOTION_KEYS, {
     ...(!clicker && { goOn: () => move(1), goBack: () => move(-1) }),

@@ -71,7 +71,8 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
     goOn(key) {
       // A student's → waits for a choice, like its button. A presenter's clicker can't choose.
       const isUnchosen = open.state === "asking" && open.chosen === undefined;
-      if (!isUnchosen || key !== "ArrowRight" || projector.isOn) open.goOn();
+      const waits = isUnchosen && key === "ArrowRight" && !projector.isOn;
+      return waits || open.goOn();
     },
     goBack: open.goBack,
     replay: open.replay,

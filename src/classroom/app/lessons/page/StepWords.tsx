@@ -27,6 +27,7 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: 
     state === "answered" || (state === "finished" && step.prediction !== undefined);
   const isAsked = state === "asking" || isAnswered;
   const isUnchosen = state === "asking" && chosen === undefined;
+  const isDisabled = isUnchosen || open.isAtEnd;
   const words = useScrollToTop(`${key} ${isAsked} ${isAnswered}`);
 
   // It has a place of its own, where no click that was meant to skip ahead can hit it.
@@ -86,10 +87,10 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: 
         </Button>
         <TryButton found={found} open={open} isShort={!isEmbedded} />
         <Button
-          className={`button lesson-onward${state === "playing" || isUnchosen ? "" : " primary"}`}
+          className={`button lesson-onward${state === "playing" || isDisabled ? "" : " primary"}`}
           aria-busy={open.isOpening}
-          aria-disabled={isUnchosen}
-          onClick={isUnchosen ? undefined : open.goOn}
+          aria-disabled={isDisabled}
+          onClick={isDisabled ? undefined : open.goOn}
         >
           {onwardText(found, open)}{" "}
           <kbd translate="no" aria-hidden="true">
@@ -112,8 +113,9 @@ function useScrollToTop(content: string) {
   return element;
 }
 
-function onwardText(found: StepInLesson, { state }: OpenStep): string {
+function onwardText(found: StepInLesson, { state, isAtEnd }: OpenStep): string {
   const { onward } = lessonText;
+  if (isAtEnd) return onward.end;
   if (state === "playing") return onward.playing;
   if (state === "reading") return onward.next;
   if (state === "asking") return onward.chosen;

@@ -4,7 +4,7 @@
  */
 import { useEffect, useEffectEvent, useMemo, useState } from "react";
 import { type Instant, duration, since } from "../../../../viewer/core/base/index.ts";
-import { setHash, useIsSeen } from "../../../../workbench/app/browser/index.ts";
+import { setHash, useIsSeen, readAddress } from "../../../../workbench/app/browser/index.ts";
 import type { LessonPlace, AppState } from "../../../../workbench/app/store/index.ts";
 import { type SimulationState, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { useActions, usePage, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
@@ -39,8 +39,11 @@ export interface OpenStep {
   /** The answer that is chosen in this tab. */
   readonly chosen: number | undefined;
   readonly choose: (choice: number) => void;
-  readonly goOn: () => void;
-  readonly goBack: () => void;
+  /** Both return whether there was such a step. */
+  readonly goOn: () => boolean;
+  readonly goBack: () => boolean;
+  /** The embedded lesson or lecture has nothing more to show. */
+  readonly isAtEnd: boolean;
   readonly replay: () => void;
   readonly isPaused: boolean;
   /** Pauses or resumes the step. Undefined unless the step is under way. */
@@ -94,9 +97,9 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
   const open = (part: LessonPlace["part"]): void =>
     actions.setLesson({ ...found.place, ...(part && { part }) });
 
-  const openStop = (next: number): void => {
-    const target: StopPlace = { ...found.place, stop: next };
-    if (next < last) {
+  const openStop = (index: number): void => {
+    const target: StopPlace = { ...found.place, stop: index };
+    if (index < last) {
       actions.setLesson(target);
     } else if (hasQuestion) {
       open("question");
@@ -113,9 +116,14 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
     setHash({ lesson: { ...found.place, part: "end" } });
   };
 
+  const { next, before } = navigationOf(found);
+  const isOver = state === "answered" || state === "finished";
+  const isAtEnd = isOver && next === undefined && readAddress().isEmbedded;
+
   const pause = usePause(visit, isOpen ? state : undefined, playsTo);
   return {
     ...pause,
+    isAtEnd,
     state,
     isOpening: !isOpen,
     at,
@@ -132,17 +140,21 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
         openStop(stop);
       } else {
         if (!hasQuestion) markFinished(key);
-        actions.setLesson(navigationOf(found).next);
+        if (!isAtEnd) actions.setLesson(next);
       }
+      return !isAtEnd;
     },
     goBack() {
       if (hasQuestion && isAnswered) {
         open("question");
       } else if (stop > earliest) {
         openStop(stop - 1);
+      } else if (before === undefined) {
+        return false;
       } else {
-        actions.setLesson(withoutSolution(navigationOf(found).before));
+        actions.setLesson(withoutSolution(before));
       }
+      return true;
     },
     replay: () => open(undefined),
     keepPlace() {

@@ -28,7 +28,7 @@ export function captionControls({ store, actions }: PageContextValue) {
   const perform = ({ type, to }: NonNullable<CaptionMove>): void => {
     const { session } = store.getState();
     if (type === "answer") {
-      showAnswer(store);
+      revealAnswer(store);
     } else {
       reopenQuestion();
     }
@@ -42,12 +42,16 @@ export function captionControls({ store, actions }: PageContextValue) {
     }
   };
 
-  const go = (moveOf: (state: AppState) => CaptionMove, item: "next" | "before"): void => {
+  /** Returns whether there is such a step. */
+  const go = (moveOf: (state: AppState) => CaptionMove, item: "next" | "before"): boolean => {
     const now = store.getState();
     const isOpening = now.lesson !== undefined && now.openedStep !== now.lesson;
 
     // Ignore the command while a run with captions is still opening, or they would be skipped.
-    if (isOpening && hasCaptions(readAddress().lectureRuns[Number(now.lesson.step) - 1])) return;
+    if (isOpening && hasCaptions(readAddress().lectureRuns[Number(now.lesson.step) - 1])) {
+      return true;
+    }
+
     const move = isOpening ? undefined : moveOf(now);
     const place =
       placeInLecture(now.lesson)[item] ?? (item === "before" ? finishedStep(now) : undefined);
@@ -56,6 +60,8 @@ export function captionControls({ store, actions }: PageContextValue) {
     } else if (place !== undefined) {
       actions.setLesson(place);
     }
+
+    return (move ?? place) !== undefined;
   };
 
   /** Opens the editor at `editedAt`. */
@@ -73,9 +79,9 @@ export function captionControls({ store, actions }: PageContextValue) {
 
   return {
     editAt,
-    goOn: (): void => {
-      if (!mustChoose(store.getState())) go(onwardMove, "next");
-    },
+    goOn: (): boolean => mustChoose(store.getState()) || go(onwardMove, "next"),
+    /** Goes on even if no answer is chosen. */
+    skipOn: () => go(onwardMove, "next"),
     goBack: () => go(backwardMove, "before"),
     choose: (choice: number): void => {
       const stop = stopOf(store.getState());
@@ -118,9 +124,13 @@ function backwardMove(state: AppState): CaptionMove {
 }
 
 export function showAnswer(store: PageContextValue["store"]): void {
+  if (!mustChoose(store.getState())) revealAnswer(store);
+}
+
+function revealAnswer(store: PageContextValue["store"]): void {
   const stop = stopOf(store.getState());
   const lastActionAt = simulationOf(store.getState())?.script.lastActionAt;
-  if (stop?.state !== "asking" || mustChoose(store.getState())) return;
+  if (stop?.state !== "asking") return;
   markAnswered({ at: stop.caption.at, lastActionAt });
 }
 

@@ -3,6 +3,7 @@
  * timeline, and pauses at them during a replay.
  */
 import { useEffect } from "react";
+import { readAddress } from "../../../../workbench/app/browser/index.ts";
 import { LESSON_KEYS } from "../../../../workbench/app/keys/keys.ts";
 import { setLectureRun } from "../../../../workbench/app/browser/links.ts";
 import { usePage, useAppStore, useStepKeys } from "../../../../workbench/app/ui/page/index.ts";
@@ -34,7 +35,9 @@ export function useCaptions(projector: ProjectorView) {
   useStepKeys(LESSON_KEYS, {
     ...(isFinished && { goBack: controls.goBack }),
     ...(isLed && {
-      goOn: controls.goOn,
+      // A slide's clicker can't choose an answer.
+      goOn: (key) =>
+        readAddress().isEmbedded && key !== "ArrowRight" ? controls.skipOn() : controls.goOn(),
       goBack: controls.goBack,
       choose: (key) => controls.choose(Number(key) - 1),
       blank: projector.isOn ? projector.blank : undefined,

@@ -3,17 +3,22 @@
  * that a presenter's remote control works.
  */
 import { useEffectEvent, useLayoutEffect } from "react";
+import { handBackKeys } from "../../../../viewer/app/input/focus.ts";
 import { digitOf, hasModifier } from "../../../../viewer/app/input/key-press.ts";
 import { type KeyAction, type KeyTable, actionOf } from "../../../../viewer/app/input/key-table.ts";
 import { isProjected } from "../projector.ts";
+import { type Direction, steppers } from "./steppers.ts";
 import { isDialogOrMenuOpen } from "./use-keys.ts";
 
 const TYPED_IN =
   "textarea, input:not([type=checkbox], [type=radio], [type=range]), .caption-editor *";
 
-type StepKeys<Table extends KeyTable> = Readonly<
-  Partial<Record<KeyAction<Table> & string, ((key: string) => void) | undefined>>
->;
+/** The actions that step return whether there was such a step. */
+type StepKeys<Table extends KeyTable> = {
+  readonly [Name in KeyAction<Table> & string]?:
+    | ((key: string) => Name extends Direction ? boolean : void)
+    | undefined;
+};
 
 /** Binds the keys in `table` to `actions`. If `only` is given, all other keys are ignored. */
 export function useStepKeys<Table extends KeyTable>(
@@ -21,10 +26,16 @@ export function useStepKeys<Table extends KeyTable>(
   actions: StepKeys<Table>,
   only?: readonly string[],
 ): void {
+  const byName: Readonly<Partial<Record<string, (key: string) => unknown>>> = actions;
+  const step = useEffectEvent((direction: Direction) => {
+    const act = byName[direction];
+    return act && act("") === true;
+  });
+
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     if (only?.includes(event.key) === false) return;
     const name = actionOf(table, event);
-    const act = typeof name === "string" ? actions[name] : undefined;
+    const act = typeof name === "string" ? byName[name] : undefined;
     if (act === undefined || hasModifier(event)) return;
     if (isDialogOrMenuOpen()) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;
@@ -38,7 +49,8 @@ export function useStepKeys<Table extends KeyTable>(
     const control = document.activeElement?.matches("button:not(.lesson-onward), select");
     if (event.key === " " && control === true) return;
 
-    act(digitOf(event) ?? event.key);
+    const result = act(digitOf(event) ?? event.key);
+    if (result === false && (name === "goOn" || name === "goBack")) handBackKeys();
     event.preventDefault();
     event.stopPropagation();
   });
@@ -49,5 +61,11 @@ export function useStepKeys<Table extends KeyTable>(
     // A capturing listener on the window runs before the playground's own key listeners.
     window.addEventListener("keydown", listener, { capture: true });
     return () => window.removeEventListener("keydown", listener, { capture: true });
+  }, []);
+
+  useLayoutEffect(() => {
+    const stepper = (direction: Direction) => step(direction);
+    steppers.add(stepper);
+    return () => void steppers.delete(stepper);
   }, []);
 }
