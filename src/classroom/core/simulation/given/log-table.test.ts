@@ -274,3 +274,27 @@ test.each([
 ])("the signs in %j may mean something else, and are refused", (text) => {
   expect(read(text)).toContain(FORM);
 });
+
+test.each(["index, 1, 2, 3, 4", "index,1,2,3,4", "index\t1\t2\t3\t4", "index 1 2 3 4"])(
+  "the line %j changes nothing below it",
+  (indexes) => {
+    for (const rows of ["(a) 1, 1, 1, 4\n(b) 1, 1\n(c) 1", "Ann 1,1,4\nBob 1,1", "S1 1; 1\nS2 1"]) {
+      expect(read(`${indexes}\n${rows}`)).toBe(read(rows));
+    }
+  },
+);
+
+test("each line is read by its own form", () => {
+  expect(read("leader, 1, 1, 1, 4\n(a) 1, 1, 1\n(b): 1 1\nc\t1\t1")).toBe(
+    "leader: 1 1 1 4\na: 1 1 1\nb: 1 1\nc: 1 1",
+  );
+});
+
+test("words alone are no server", () => {
+  expect(read("hello world")).toBe(`Line 1 is not a server’s log. ${FORM}`);
+  expect(read("S1: -")).toBe("S1: -");
+});
+
+test("in a spreadsheet's CSV, the first cell is the whole name", () => {
+  expect(read("Leader,1,1\neast 1,1,1\nwest 1,1,")).toBe("Leader: 1 1\neast 1: 1 1\nwest 1: 1");
+});

@@ -11,17 +11,30 @@ const LIST_MARK = /^ *(?:[-*•]|\d+\.) +(?=\p{L})/u;
 const LOG_IN_BRACKETS =
   /^([^[]*)\[([\d\s,;|]*)\](?!.*\[)|^([^:]*:? *)[({]([\d\s,;]*)[)}](?=[ ,;.]*(?:$|\(\p{L}))/u;
 const ARROW = /^([^\t|;,":]*?[\p{L}\d)]) *(?:-+>|=>|[→⇒]|=|[–—](?=\d)|(?<! )-(?= ))/u;
-/** A name, a space, and terms with one kind of separator, as in "a 1, 1, 2 (crashed)". */
-const SPACED_LIST = /^([^\t|;,":]*[^\s|;,":]) +(\d+ *([\t|;,])(?: *\d+ *\3)* *\d+)[,;]?( *\(.*)?$/;
-/** A row of cells: "a,1,1", or one with an empty cell. In "a 1 | 1", the first term has no cell. */
-const CELLS = /^[^\t|;,:]*(?<! \d+ *)[\t|;,] *(?:\d+ *(?:[\t|;,]|$)|$)|[\t|;,]{2}/;
+/**
+ * A name, a space, and terms with one kind of separator, as in "a 1, 1, 2 (crashed)". Nobody types
+ * tabs between terms, so a line with them is a spreadsheet's row, whose first cell is the name.
+ */
+const SPACED_LIST = /^([^\t|;,":]*[^\s|;,":]) +(\d+ *([|;,])(?: *\d+ *\3)* *\d+)[,;]?( *\(.*)?$/;
+
+/** A first cell with a word and a number, as in "east 1,1,2". */
+const NUMBERED_CELL = /^[^,;]*\p{L}{2} \d+[,;]/u;
 
 export function plainLines(lines: readonly string[]): readonly string[] {
   const plain = withoutChains(lines.map(withoutMarkup).map(withPlainRemarks)).map(withPlainSigns);
-  const named = plain.filter((line) => /^\W*\p{L}/u.test(line));
+  const isCsv = isSavedCsv(plain);
+  return plain.map((line) => (isCsv && NUMBERED_CELL.test(line) ? line : withSpacedList(line)));
+}
 
-  // Among rows of cells, "Server 1,1,2" is one too.
-  return named.some((line) => CELLS.test(line)) ? plain : plain.map(withSpacedList);
+/**
+ * Whether a spreadsheet has saved these lines: all have equally many cells, without padding, and
+ * one shows that a name has a cell of its own.
+ */
+function isSavedCsv(lines: readonly string[]): boolean {
+  const rows = lines.filter((line) => line.trim() !== "");
+  const widths = new Set(rows.map((row) => row.split(/[,;]/).length));
+  const hasNameCell = rows.some((row) => /^[^\s,;:]*[,;]/.test(row));
+  return widths.size === 1 && hasNameCell && !rows.some((row) => /[,;] /.test(row));
 }
 
 /** Evens out what editors do to a line. */

@@ -110,7 +110,9 @@ function byRows(all: readonly TableLine[]): Result<TableLayout, string> {
     .map(({ entries }) => entries[0]?.text);
   const isNumberedServer = numbers.length > 0 && !numbers.includes(top.entries[0]?.text);
 
-  const footnote = below.find((line) => [top, ...rows].every((row) => isFootnote(line, row)));
+  const footnote = (below.length > 0 ? below : [first]).find((line) =>
+    [top, ...rows].every((row) => isFootnote(line, row)),
+  );
   if (footnote) return fail(`Line ${footnote.line} is not a server’s log.`);
 
   if (isLogHeading(first)) return named({ titles, indexes: [], servers: rows });
