@@ -1,4 +1,6 @@
 /** Undo in the playground and in exercises, by key and by button. */
+import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
+import { captionText } from "../../src/classroom/app/captions.text.ts";
 import { RUN, moreButton } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { playgroundText } from "../../src/classroom/app/playground/playground.text.ts";
@@ -41,4 +43,45 @@ test("on a phone, Undo is under More, and leaves an exercise's start", async ({ 
   await expect(page).not.toHaveURL(/crash/);
   await undo.click();
   await expect(page.locator(".playground-said")).toContainText("no action to undo");
+});
+
+const LESSON =
+  "!2,('pace':'classroom'),!!0,'time-out-now',1**,5400000," +
+  "!!5000000,'First'*,!5400000,'Second'**e";
+
+test("Undo brings back the captions with the action that removed them", async ({ page, plain }) => {
+  await plain.visit(`#run=${LESSON}`);
+  await expect(page.getByText("First", { exact: true })).toBeVisible();
+  await page.keyboard.press("Control+z");
+  await expect(page.getByRole("alert")).toHaveText("There is no action to undo.");
+
+  await page.keyboard.press("x");
+  await expect(page.getByRole("alert")).toHaveText(captionText.lost(1));
+  await page.keyboard.press("c");
+  await expect(page).toHaveURL(/'crash'/);
+  await page.getByRole("button", { name: captionText.undo, exact: true }).click();
+  await expect(page).not.toHaveURL(/'crash'/);
+  await expect(page).toHaveURL(/'isolate'/);
+
+  await page.getByRole("button", { name: captionText.dismiss }).click();
+  await page.keyboard.press("Control+z");
+  await expect(page).toHaveURL(/'Second'/);
+  await expect(page).not.toHaveURL(/'isolate'/);
+  await expect(page.getByText("First", { exact: true })).toBeVisible();
+});
+
+test("after Open in playground, Undo leaves the lesson's own actions", async ({ page, plain }) => {
+  await plain.visit("#lesson=election/successor/end");
+  await expect(page.locator(".lesson-onward")).toHaveAttribute("aria-busy", "false");
+  await page.getByRole("button", { name: lessonText.tryIt }).click();
+  await expect(page).toHaveURL(/'hold-timers'/);
+  const opened = page.url();
+
+  await page.locator("[data-move=crash]").click();
+  await expect(page).not.toHaveURL(opened);
+  await page.keyboard.press("Control+z");
+  await expect(page).toHaveURL(opened);
+  await page.keyboard.press("Control+z");
+  await expect(page.locator(".playground-said")).toContainText("no action to undo");
+  await expect(page).toHaveURL(opened);
 });

@@ -10,7 +10,6 @@ import {
   controlsOf,
   simulationOf,
 } from "../simulation-view.ts";
-import { endOfSetup } from "./open-playground.ts";
 import { playgroundText as text } from "./playground.text.ts";
 import { isWayCut, selectedWay, toggleOf } from "./scene/links.ts";
 import { newestLeader, targetOf, timeOutTarget } from "./targets.ts";
@@ -81,9 +80,4 @@ export function makeMove(state: AppState, name: MoveName): void {
     const [what, why] = text.impossible[name];
     showRefusal({ at, kind: "action", uuid: "", text: what, why });
   }
-}
-
-/** Takes back the user's last action. Those that set up the playground or an exercise stay. */
-export function undoMove({ session, simulation, exercise }: AppState): void {
-  controlsOf(session)?.undo(endOfSetup(simulation?.runText, exercise));
 }

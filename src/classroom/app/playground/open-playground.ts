@@ -37,13 +37,12 @@ export function openPlayground(host: SimulationHost, start: PlaygroundStart): vo
   host.store.getState().setLesson(undefined);
   startPlayground();
 
-  showSimulation(
-    host,
-    start.run === undefined ? { run, isPlaying: true } : { run: withTimersHeld(run) },
-  );
+  const isNew = start.run === undefined;
+  const runText = isNew ? run : withTimersHeld(run);
+  showSimulation(host, { run: runText, ...(isNew && { isPlaying: true }) });
 
   const name = host.store.getState().session?.name;
-  continueStep(step && name && { step, name });
+  continueStep(step && name && { step, name, runText });
 }
 
 /**

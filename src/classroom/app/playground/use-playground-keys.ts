@@ -11,7 +11,8 @@ import { runTimeKey } from "../../../workbench/app/timeline/transport/time-keys.
 import type { ProjectorView } from "../lessons/index.ts";
 import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";
-import { makeMove, undoMove } from "./moves.ts";
+import { makeMove } from "./moves.ts";
+import { undo } from "./undo.ts";
 import { closeSide, playground, toggleProgress, toggleSide } from "./playground-state.ts";
 import { stepDecision } from "./rules/rules-state.ts";
 import { inspectMessage } from "./scene/inspect-message.ts";
@@ -69,7 +70,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     } else if (!canAct || projector.isBlank || state === undefined) {
       return false;
     } else if (name === "undo") {
-      undoMove(store.getState());
+      undo(store);
     } else if (name === "more") {
       toggleSide("more");
     } else if (name === "rules") {

@@ -64,12 +64,19 @@ export function CaptionCount({ isLecture }: { isLecture: boolean }) {
 export function CaptionWords() {
   const text = useCaptionStop((stop) => stop?.caption.text ?? "");
   const isReading = useCaptionStop((stop) => stop?.state === "reading");
+  // The caption has the place of the sentence, which would say this.
+  const refusal = useAppStore((state) => simulationOf(state)?.refusal);
 
   return (
     <>
       <p className={`caption-words wrap${text.length > SHORT ? " long" : ""}`} role="status">
         {text}
       </p>
+      {refusal !== undefined && (
+        <span className="caption-refusal muted" role="alert">
+          {refusal}
+        </span>
+      )}
       {isReading && <Onward label={lessonText.onward.next} />}
     </>
   );

@@ -5,7 +5,8 @@ import { usePage } from "../../../../workbench/app/ui/page/index.ts";
 import { OneTimeButton } from "../../../../workbench/app/timeline/transport/Forks.tsx";
 import { LeftLessonOffer } from "./LeftLessons.tsx";
 import { UnfinishedQuestion } from "./UnfinishedQuestion.tsx";
-import { captionLossOf, dismissLoss, undoLoss } from "./caption-loss.ts";
+import { captionLossOf, dismissLoss } from "./caption-loss.ts";
+import { undo } from "../undo.ts";
 import { captionText as text } from "../../captions.text.ts";
 import "./lost-captions.css";
 
@@ -13,12 +14,14 @@ export function LostCaptions() {
   const { store } = usePage();
   const loss = useStore(captionLossOf(store));
   // The line has room for only one notice.
-  if (loss === undefined) return <UnfinishedQuestion otherwise={<LeftLessonOffer />} />;
+  if (loss === undefined || loss.isDismissed === true) {
+    return <UnfinishedQuestion otherwise={<LeftLessonOffer />} />;
+  }
 
   return (
     <div className="lost-captions">
       <span role="alert">{text.lost(loss.count)}</span>
-      <OneTimeButton onClick={() => undoLoss(store)}>{text.undo}</OneTimeButton>
+      <OneTimeButton onClick={() => undo(store)}>{text.undo}</OneTimeButton>
       <IconButton icon="close" label={text.dismiss} onClick={() => dismissLoss(store)} />
     </div>
   );

@@ -16,6 +16,10 @@ interface CaptionLoss {
   /** The run with all its captions; undefined if it is too long for a link. */
   readonly runText: string | undefined;
   readonly at: Instant;
+  /** How many actions the run had right after the loss. Undo takes back any later ones first. */
+  readonly actionCount?: number | undefined;
+  /** The user has closed the notice. */
+  readonly isDismissed?: boolean | undefined;
   /** The last view of that run. A reload loses it. */
   readonly view?: SimulationView;
 }
@@ -24,16 +28,28 @@ const NOTE = v.object({
   count: v.number(),
   runText: v.string(),
   at: v.pipe(v.number(), v.transform(instant)),
+  actionCount: v.optional(v.number()),
+  isDismissed: v.optional(v.boolean()),
 });
 
 type LossStore = StoreApi<CaptionLoss | undefined>;
 
-/** Returns the latest loss that is neither undone nor dismissed. The first call starts watching. */
+/** Returns the latest loss that Undo can take back. The first call starts watching. */
 export function captionLossOf(store: AppStore): LossStore {
   return store.attachments.getOrCreate(watchCaptions, store);
 }
 
+/** Closes the notice. Undo still brings the captions back. */
 export function dismissLoss(store: AppStore): void {
+  const loss = captionLossOf(store).getState();
+  if (loss === undefined) return;
+  captionLossOf(store).setState({ ...loss, isDismissed: true }, true);
+
+  const noted = v.safeParse(NOTE, readNote("lostCaptions"));
+  if (noted.success) writeNote("lostCaptions", { ...noted.output, isDismissed: true });
+}
+
+function forgetLoss(store: AppStore): void {
   if (captionLossOf(store).getState() === undefined) return;
   captionLossOf(store).setState(undefined, true);
   writeNote("lostCaptions", undefined);
@@ -41,7 +57,7 @@ export function dismissLoss(store: AppStore): void {
 
 export function undoLoss(store: AppStore): void {
   const loss = captionLossOf(store).getState();
-  dismissLoss(store);
+  forgetLoss(store);
   if (loss !== undefined) restore(store.getState(), loss);
 }
 
@@ -57,7 +73,7 @@ function watchCaptions(store: AppStore): LossStore {
       losses.setState(noted?.success === true ? noted.output : undefined, true);
     } else if (playground.getState().side === "caption") {
       // Postpone the comparison. Also drop any earlier loss, since its Undo would discard the edit.
-      return dismissLoss(store);
+      return forgetLoss(store);
     } else if (now !== before) {
       const loss = findLoss(before, now, losses.getState());
       if (loss !== undefined) {
@@ -75,7 +91,7 @@ function watchCaptions(store: AppStore): LossStore {
   return losses;
 }
 
-/** A second loss adds to the `earlier` one, so that one Undo brings back all captions. */
+/** A second loss adds to the `earlier` one, so that Undo brings back all captions at once. */
 function findLoss(
   before: SimulationView,
   now: SimulationView,
@@ -84,8 +100,12 @@ function findLoss(
   const kept = new Set(now.script.captions.map(({ at }) => at));
   const count = before.script.captions.filter(({ at }) => !kept.has(at)).length;
   if (count === 0) return undefined;
-  if (earlier?.runText !== undefined) return { ...earlier, count: earlier.count + count };
-  return { count, runText: before.runText, at: before.state.at, view: before };
+
+  const { actionCount } = now.script;
+  if (earlier?.runText !== undefined && earlier.isDismissed !== true) {
+    return { ...earlier, count: earlier.count + count, actionCount };
+  }
+  return { count, actionCount, runText: before.runText, at: before.state.at, view: before };
 }
 
 function keepInHistory(loss: CaptionLoss, before: SimulationView, state: AppState): void {
@@ -96,8 +116,8 @@ function keepInHistory(loss: CaptionLoss, before: SimulationView, state: AppStat
   if (lesson !== undefined) return keepForBack(withLectureRun(href, lesson.step, before.runText));
 
   keepForBack(withRun(href, before.runText, exercise));
-  const { count, runText, at } = loss;
-  writeNote("lostCaptions", { count, runText, at });
+  const { count, runText, at, actionCount } = loss;
+  writeNote("lostCaptions", { count, runText, at, actionCount });
 }
 
 function restore({ session, simulation, lesson }: AppState, loss: CaptionLoss): void {

@@ -19,6 +19,7 @@ const SCRIPT: RunScript = {
   ],
   until: 40,
   lastActionAt: 25,
+  actionCount: 1,
 };
 
 /** The moves of a clicker, each played to its end. */
