@@ -164,3 +164,59 @@ test("a complaint that is not repeated for a minute is neither ongoing nor known
   expect(problems[0]?.until).toBeDefined();
   expect(problems[0]?.sentence).toContain("and maybe for longer. No later contact was recognised.");
 });
+
+const ADDS = at(1, "[INFO]  raft: updating configuration: command=AddVoter server-id=b");
+const PEER = 'peer="{Voter b 10.0.0.2:8300}"';
+const WON = at(1, "[INFO]  raft: election won: term=3 tally=2");
+
+test.each([
+  "[WARN]  raft: failed to contact quorum of nodes, stepping down",
+  `[ERROR] raft: peer has newer term, stopping replication: ${PEER}`,
+  "[INFO]  raft: removed ourself, transitioning to follower",
+  "[WARN]  raft: Election timeout reached, restarting election",
+])("a leader without a logged role no longer leads after %s", (line) => {
+  for (const lead of [ADDS, at(1, `[INFO]  raft: pipelining replication: ${PEER}`), WON]) {
+    expect(answerTo(lead).status.sentence).toContain("leads");
+    const { status, read } = answerTo(lead, at(16, line));
+    expect(status.sentence).not.toContain("leads");
+    expect(read.leaders.filter(({ until }) => until === undefined)).toEqual([]);
+  }
+});
+
+test("a vote count is a win, and the role that follows is no second one", () => {
+  const lost = at(0, "[WARN]  raft: heartbeat timeout reached, starting election: last-leader=a:1");
+  const enters = at(1, '[INFO]  raft: entering leader state: leader="Node at b:1 [Leader]"');
+  expect(answerTo(lost, WON).read.leaders).toMatchObject([{ term: 3 }]);
+  expect(answerTo(lost, WON, enters).read.leaders).toHaveLength(1);
+  expect(answerTo(lost, enters, WON).read.leaders).toHaveLength(1);
+});
+
+const DISAGREES = "rabbit@a thinks it's clustered with node rabbit@b, but rabbit@b disagrees";
+const AT_JOIN = [
+  `Mnesia: node ${DISAGREES}`,
+  `Could not auto-cluster with node rabbit@a: {error,{inconsistent_cluster,"Node ${DISAGREES}"}}`,
+];
+const AT_BOOT = [
+  `throw:{error,{inconsistent_cluster,"Node ${DISAGREES}"}}`,
+  `       "Khepri: node ${DISAGREES}"}}`,
+];
+
+test.each([...AT_JOIN, ...AT_BOOT])("the writer decides who is refused in %s", (text) => {
+  const problemOf = (...before: readonly string[]) =>
+    answerTo(...before, at(1, `[error] <0.300.0> ${text}`)).problems[0]?.sentence;
+  const startOf = (node: string) => [
+    at(0, "[info] <0.209.0>  Starting RabbitMQ 4.1.4 on Erlang 27.3.4 [jit]"),
+    at(0, `[info] <0.209.0>  node           : ${node}`),
+  ];
+
+  expect(problemOf(...startOf("rabbit@a"))).toContain(
+    "rabbit@a isn't in the member list of rabbit@b",
+  );
+  expect(problemOf(...startOf("rabbit@b"))).toBe(
+    "rabbit@b can't join: rabbit@a still lists it as a member, but rabbit@b doesn't know rabbit@a.",
+  );
+  // Without the writer's name, the form of the line tells.
+  expect(problemOf()).toContain(
+    AT_JOIN.includes(text) ? "rabbit@a still lists it" : "isn't in the member list of rabbit@b",
+  );
+});

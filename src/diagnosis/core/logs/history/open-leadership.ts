@@ -233,6 +233,7 @@ export class OpenLeadership {
   finish(): void {
     const { lives } = this.#sources;
     this.check(lives.end);
+    if (this.isOpen) this.#endIfCampaigning();
     if (!this.isOpen) return;
 
     // The logs may end with the last of the shutdowns, before the leader could have stepped down.
@@ -244,6 +245,19 @@ export class OpenLeadership {
     this.#hearComplaints(Math.max(last, this.confirmedAt + SETTLE_MS));
     if (!this.#lapse(lives.end, Infinity) && this.#isLostInGap()) this.end(lives.end, Infinity);
     if (this.isOpen) this.#endIfPortClosed();
+  }
+
+  /** Only a candidate's election times out, so an excerpt lacks this leader's step-down. */
+  #endIfCampaigning(): void {
+    const { index, signs, habits } = this.#sources;
+    const { leader } = this.leadership;
+    const work = index.all(leader).findLast(({ fact }) => habits.leadersOnly?.includes(fact.type));
+    const since = Math.max(this.confirmedAt, work?.at ?? -Infinity) + SETTLE_MS;
+    const timeout = between(signs, since, Infinity).find(
+      ({ sign, by }) =>
+        by === leader.name && sign.kind === "no-majority" && sign.detail === "timeouts",
+    );
+    if (timeout !== undefined) this.giveUp(timeout.at, true);
   }
 
   /** A follower that complains of having no leader doubts this one, even if no line has the loss. */

@@ -20,7 +20,9 @@ export function tidyFacts(
   ends: ReadonlyMap<LogMember, number>,
 ): readonly TimedFact[] {
   const roles = withNoticedRoles(withAnnouncedLeaders(facts, ends));
-  const told = withConfirmedLeaders(habits.announcesStepDown ? withLastStepDown(roles) : roles);
+  const told = withConfirmedLeaders(
+    habits.announcesStepDown ? withLastStepDowns(roles, habits) : roles,
+  );
   return withTruePeers(withoutFalseLeaders(withProcessStarts(told, habits), members), members);
 }
 
@@ -83,37 +85,70 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
     if (fact.role === "follower") followers.add(owner);
   }
 
-  const lastRole = facts.findLast(({ fact }) => fact.type === "role");
+  const loneTallies = findLoneTallies(facts);
   return mapSome(facts, (timed): TimedFact | undefined => {
     const { fact, owner, term } = timed;
     if (fact.type !== "noticed") return timed;
-    // A vote count stands for the win if an excerpt ends before the role is logged.
-    const isLast = fact.isTally && lastRole?.fact.role === "candidate" && lastRole.at <= timed.at;
-    if (!isLast && (fact.isTally ?? (fact.leads ? withRoles : followers).has(owner))) {
-      return undefined;
-    }
+    const isRepeat = fact.isTally
+      ? !loneTallies.has(timed)
+      : (fact.leads ? withRoles : followers).has(owner);
+    if (isRepeat) return undefined;
+
     const role = fact.leads ? "leader" : "follower";
     return factRecord(timed, owner, { type: "role", role, ...(term !== undefined && { term }) });
   });
 }
 
-/**
- * Adds a leader's step-down if the logs end after it was deposed, but before it logs its new role.
- */
-function withLastStepDown(facts: readonly TimedFact[]): readonly TimedFact[] {
-  const last = besideElections(facts).findLast(
-    ({ fact }) => fact.type === "transferred" || fact.isReply || fact.trouble === "lost-majority",
-  );
-  if (last === undefined) return facts;
+/** The vote counts that stand for a win, because an excerpt lacks the winner's new role. */
+function findLoneTallies(facts: readonly TimedFact[]): ReadonlySet<TimedFact> {
+  const lone = new Set<TimedFact>();
+  const latest = new Map<LogMember, TimedFact>();
+  for (const timed of facts) {
+    const { fact, owner, at } = timed;
+    if (fact.type !== "role" && !fact.isTally) continue;
 
-  const place = facts.lastIndexOf(last);
-  const own = facts.findLastIndex(
-    ({ fact, owner }) => fact.type === "role" && owner === last.owner,
-  );
-  if (own > place || facts[own]?.fact.role !== "leader") return facts;
+    const before = latest.get(owner);
+    latest.set(owner, timed);
+    if (fact.role === "leader" && before !== undefined) lone.delete(before);
+    // Lines with one timestamp may be in either order.
+    if (fact.isTally && !(before?.fact.role === "leader" && before.at === at)) lone.add(timed);
+  }
 
-  const follows = factRecord(last, last.owner, { type: "role", role: "follower" });
-  return facts.toSpliced(place + 1, 0, follows);
+  return lone;
+}
+
+/** Adds the new role of each leader that says that it steps down, and logs no role afterwards. */
+function withLastStepDowns(facts: readonly TimedFact[], habits: Habits): readonly TimedFact[] {
+  const stepsDown = ({ fact }: TimedFact): boolean =>
+    fact.type === "transferred" ||
+    fact.isReply === true ||
+    fact.trouble === "lost-majority" ||
+    (fact.type === "outdated" && habits.onlyLeadersLogNewerTerm === true);
+  const lastOfEach = new Map(
+    besideElections(facts)
+      .filter(stepsDown)
+      .map((timed) => [timed.owner, timed]),
+  );
+
+  let told = facts;
+  for (const [owner, last] of lastOfEach) {
+    const place = told.lastIndexOf(last);
+    const role = told.findLastIndex((timed) => timed.owner === owner && timed.fact.type === "role");
+    if (role > place) continue;
+
+    // An excerpt may lack the win, and show only a leader's work.
+    const isWork = (timed: TimedFact): boolean =>
+      timed.owner === owner && habits.leadersOnly?.includes(timed.fact.type) === true;
+    if (told[role]?.fact.role !== "leader" && !told.slice(role + 1, place).some(isWork)) continue;
+
+    told = told.toSpliced(
+      place + 1,
+      0,
+      factRecord(last, owner, { type: "role", role: "follower" }),
+    );
+  }
+
+  return told;
 }
 
 /** Makes a member follow the leader that it remembers, once it has heard from that leader again. */

@@ -85,7 +85,11 @@ export function signsOf(
   const memberAt = (said: string): string | undefined =>
     memberNamed(said) ?? (isSole && said && !isAddress(said) ? members.all[0]?.name : undefined);
 
-  const signs = mapSome(written, (each): TimedSign | undefined => {
+  const signs = mapSome(written, (line): TimedSign | undefined => {
+    const { reversed } = line.sign;
+    const isReversed = reversed !== undefined && memberAt(line.sign.peer ?? "") === line.by;
+    const each = isReversed ? { ...plainSign(line), sign: reversed } : line;
+
     const { kind, peer: said, address, needsMember } = each.sign;
     if (kind === "settings") return undefined;
 

@@ -23,6 +23,8 @@ export interface Sign extends Particulars {
   readonly peer?: string | undefined;
   /** The writer has the problem, and `peer` is only the other end of the connection. */
   readonly isOwn?: true;
+  /** What the line means instead if `peer` turns out to be its writer. */
+  readonly reversed?: Sign;
   /** `peer` is certainly a member, even if no other line names it. */
   readonly isMember?: true;
   /** The line says that the problem is over. */

@@ -87,6 +87,17 @@ export const NOT_A_MEMBER: KindOfProblem = {
       };
     }
 
+    if (detail === "still listed") {
+      const others = them || "the cluster";
+      return {
+        brief: `${who} can't join`,
+        label: "can't join",
+        sentence:
+          `${who} ${tense("can't", "couldn't")} join: ${others} still ${tense("lists", "listed")} ` +
+          `it as a member, but ${who} ${tense("doesn't", "didn't")} know ${others}.`,
+      };
+    }
+
     const isNot = `${who} ${probably}${tense("isn't", "wasn't")}`;
     return {
       brief: `${who} ${probably}isn't in the member list${them && ` of ${them}`}`,

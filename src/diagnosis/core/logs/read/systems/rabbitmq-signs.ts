@@ -31,6 +31,15 @@ const SOCKET_ERRORS: Readonly<Record<string, string>> = {
   eaddrnotavail: "cannot assign requested address",
 };
 
+/**
+ * "a thinks it's clustered with b" is written by a, if it boots after b has forgotten it. It is
+ * written by b, if that was reset and asks to join a. Only then is it a line of its own, or follows
+ * a word of joining.
+ */
+const JOINING = new RegExp(
+  String.raw`${PROCESS}(?:(?:Mnesia|Khepri): n|N)ode \S+ thinks|auto-cluster|join_cluster`,
+);
+
 export const RABBITMQ_SIGNS: readonly SignPattern[] = [
   tellsOf("unreachable", {
     sample: "[info] <0.9.0> node 'rabbit@b' down: net_tick_timeout",
@@ -96,8 +105,15 @@ export const RABBITMQ_SIGNS: readonly SignPattern[] = [
     sample:
       "[error] <0.9.0> Node 'rabbit@a' thinks it's clustered with node 'rabbit@b', but " +
       "'rabbit@b' disagrees",
-    pattern: new RegExp(String.raw`thinks it\\?'s clustered with node ${NODE}`),
-    read: ([, peer]) => ({ peer, isOwn: true, lastsUntilRestart: true }),
+    pattern: new RegExp(String.raw`${NODE} thinks it\\?'s clustered with node ${NODE}`),
+    read: ([whole = "", thinker, dissident]) => {
+      const refusal = { kind: "not-a-member", isOwn: true, lastsUntilRestart: true } as const;
+      const atBoot = { ...refusal, peer: dissident };
+      const atJoin = { ...refusal, peer: thinker, detail: "still listed" };
+      return JOINING.test(whole)
+        ? { ...atJoin, reversed: atBoot }
+        : { ...atBoot, reversed: atJoin };
+    },
   }),
   tellsOf("not-joined", {
     sample:

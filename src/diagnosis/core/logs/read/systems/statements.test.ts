@@ -270,7 +270,7 @@ statements(
   initial configuration: index=1 servers=[] => raft-started
   failed to commit logs: error="no space left on device" =>
   new leader elected, stepping down => role follower
-  removed ourself, transitioning to follower =>
+  removed ourself, transitioning to follower => noticed false
   duplicate requestVote for same term: term=3 =>
   raft entering candidate state: term=3 => role candidate 3
   withdrawing the vote: from=b:1 => unread`,

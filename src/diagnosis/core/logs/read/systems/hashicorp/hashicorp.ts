@@ -126,7 +126,7 @@ const ROUTINE = new RegExp(
   "^(?:election timeout reached|pre-vot(?:e|ing) |asking for (?:pre-)?vote|" +
     "(?:calculated )?votes needed|duplicate requestVote|newer term discovered|lost leadership|" +
     "received a requestPreVote|(?:added|removed|updating) peer|" +
-    "removed ourself|no known peers|leadership transfer in progress)",
+    "no known peers|leadership transfer in progress)",
   "i",
 );
 
@@ -169,12 +169,15 @@ const LINES: readonly LinePattern[] = [
   line(/^(?:[\w.]+: )?cluster leadership (acquired|lost)$/, ([, change]) => [
     { type: "noticed", leads: change === "acquired" },
   ]),
-  line(/^stepping down as Leader before shutdown/, () => [{ type: "noticed", leads: false }]),
+  line(/^(?:stepping down as Leader before shutdown|[Rr]emoved ourself)/, () => [
+    { type: "noticed", leads: false },
+  ]),
   line(/^election won(.*tally: 1$)?/i, ([, one], valueOf) => [
     {
       type: "noticed",
       leads: true,
       isTally: true,
+      ...inTerm(valueOf("term")),
       ...((one || valueOf("tally") === "1") && { isSole: true }),
     },
   ]),
@@ -309,6 +312,7 @@ export const HASHICORP: LogSystem = {
     "aborting pipe",
     "leader",
     "stepping down",
+    "ed ourself",
     "signal",
     "shutdown",
     "starting leave",
