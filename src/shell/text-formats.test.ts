@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { textsIn } from "../workbench/core/inputs/index.ts";
 import { TEXT_FORMATS } from "./text-formats.ts";
 
 const TIME = "2027-01-02T10:00:06.000Z";
@@ -21,4 +22,10 @@ it.each([
 ])("tells printed lines from a JSON log: %s", (_, records, isPrinted) => {
   const text = records.map((record) => JSON.stringify(record)).join("\n");
   expect(TEXT_FORMATS.printed?.recognises(text)).toBe(isPrinted);
+});
+
+it("tells a student who has printed one indented list to write one object a line", async () => {
+  const bytes = new Blob([JSON.stringify([OWN, OWN], undefined, 2)]).stream();
+  const texts = textsIn({ name: "run.json", bytes }, TEXT_FORMATS);
+  await expect(texts.next()).rejects.toThrow("Write one JSON object a line");
 });

@@ -191,8 +191,11 @@ export class PrintedLines implements LiveLines {
     this.#lineCount += 1;
     const isJoining = this.#writers.size > 0 && !this.#writers.has(clock);
     const frames = this.#reader.read(line, isJoining);
+    if (frames !== undefined) this.#messageCount += 1;
+    // Until then, stdin may be a log.
+    if (this.#messageCount > 0) for (const note of this.#reader.notes) this.#tell(note);
     if (frames === undefined) return;
-    this.#messageCount += 1;
+
     this.#writers.add(clock);
     for (const frame of frames) this.#frame(frame, clock);
   }

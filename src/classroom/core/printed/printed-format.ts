@@ -96,6 +96,7 @@ async function* messagesInOutput(
   yield splitter.end().map(take).join("") + reader.flush().map(place).join("");
   if (start === undefined && early.length > 0) yield begin();
   if (others > 0) note(`${countOf(others, "other line was", "other lines were")} skipped.`);
+  for (const sentence of reader.notes) note(sentence);
 
   if (torn > 0) {
     note(`${countOf(torn, "line is", "lines are")} torn, so messages are missing. ${TORN}`, true);

@@ -54,3 +54,49 @@ describe("a repeated members line", () => {
     );
   });
 });
+
+describe("unknown keys and roles", () => {
+  const TEST = '{"test":"T","members":["S0","S1","S2"]}';
+
+  function notesOf(...lines: readonly string[]): readonly string[] {
+    const reader = new PrintedLineReader();
+    for (const line of lines) reader.read(line);
+    return [...reader.notes];
+  }
+
+  it.each(['"seed":7', '"test":"T","node":"S1","term":2'])(
+    "a running test may fail with %s",
+    (more) => {
+      const lines = [TEST, `12:00:00 {"failed":"no agreement","ts":900,${more}}`];
+      expect(framesOf(...lines)).toEqual(framesOf(TEST, '{"failed":"no agreement","ts":900}'));
+      expect(notesOf(...lines)).toEqual([]);
+    },
+  );
+
+  it.each([
+    [[TEST], '{"failed":"dial","level":"warn"}', "failed", "level"],
+    [[TEST], '{"msg":"sent","failed":"S2"}', "failed", "msg"],
+    [[TEST], '{"failed":3,"sent":9}', "failed", "sent"],
+    [[MEMBERS], '{"failed":"no agreement","seed":7}', "failed", "seed"],
+    [[TEST, '{"passed":true}'], '{"failed":"late","seed":7}', "failed", "seed"],
+    [[TEST], '{"passed":true,"seed":7}', "passed", "seed"],
+    [[], '{"test":"T","members":["S1"],"seed":7}', "test", "seed"],
+  ])("after %j, %s is skipped, and the key is named", (before, line, mark, key) => {
+    expect(framesOf(...before, line)).toEqual(framesOf(...before));
+    expect(notesOf(...before, line)).toEqual([
+      `A line with "${mark}" was skipped, because it also has the key "${key}".`,
+    ]);
+  });
+
+  it("a message that has failed is no verdict", () => {
+    const sent = '{"from":"S0","to":"S1","kind":"heartbeat","failed":"timeout"}';
+    expect(framesOf(TEST, sent).at(-1)).toContain('"details":"heartbeat"');
+  });
+
+  it("an unknown role is named once", () => {
+    const roles = ["Role.LEADER", "Role.LEADER", "Leader", "learner", "down", "pre-candidate"];
+    expect(notesOf(MEMBERS, ...roles.map((role) => says("S1", role, 1)))).toEqual([
+      'The role "Role.LEADER" is unknown. Write follower, candidate, leader, learner or down.',
+    ]);
+  });
+});

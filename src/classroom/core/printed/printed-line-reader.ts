@@ -3,15 +3,19 @@
  * process of a cluster writes it when it starts, and so does each test of a suite: a new cluster
  * begins only if the line names a test, if the names differ, or if the terms begin again.
  */
+import { displayText } from "../../../viewer/core/base/index.ts";
 import { RaftFields } from "../../../viewer/core/protocol/index.ts";
 import { PrintedCluster } from "./printed-cluster.ts";
 import { type PrintedLine, readLine } from "./printed-line.ts";
+import { whySkipped, withPlainFailure } from "./unknown-keys.ts";
 
 /**
  * How many lines must continue the old terms after a repeated `members` line, to show that the
  * cluster goes on. A stopped cluster prints fewer late lines than this.
  */
 const GOES_ON_LINES = 10;
+const NOTES_LIMIT = 5;
+const KNOWN_ROLES = "Write follower, candidate, leader, learner or down.";
 
 /** What a node says of itself in one line. */
 interface Claim {
@@ -39,6 +43,9 @@ const SENDER_ROLES: ReadonlyMap<string, string> = new Map([
 export class PrintedLineReader {
   /** How many lines of stopped instances were left out. */
   leftOut = 0;
+  /** Sentences about the first few keys and roles that were not understood. */
+  readonly notes = new Set<string>();
+  #isInTest = false;
   #members: string | undefined;
   /** Each node's last term. */
   readonly #terms = new Map<string, number>();
@@ -55,8 +62,19 @@ export class PrintedLineReader {
    * `isJoining` means that the line comes from a process that joins the running cluster.
    */
   read(text: string, isJoining = false): readonly string[] | undefined {
-    const line = readLine(text);
-    if (line === undefined) return undefined;
+    const line = readLine(this.#isInTest ? withPlainFailure(text) : text);
+    if (line === undefined) {
+      this.#note(whySkipped(text));
+      return undefined;
+    }
+
+    const { mark, unknownRole } = line;
+    if (mark?.type === "test") this.#isInTest = true;
+    if (mark?.type === "failed" || mark?.type === "passed") this.#isInTest = false;
+    if (unknownRole !== undefined) {
+      this.#note(`The role "${displayText(unknownRole, 40)}" is unknown. ${KNOWN_ROLES}`);
+    }
+
     if (line.members !== undefined) return this.#onMembers(line, line.members, isJoining);
 
     const claim = claimIn(line);
@@ -78,6 +96,10 @@ export class PrintedLineReader {
     const frames = [...this.#held.values()].flatMap((line) => this.#cluster.frames(line));
     this.#held.clear();
     return frames;
+  }
+
+  #note(sentence: string | undefined): void {
+    if (sentence !== undefined && this.notes.size < NOTES_LIMIT) this.notes.add(sentence);
   }
 
   #onMembers(line: PrintedLine, names: readonly string[], isJoining: boolean): readonly string[] {

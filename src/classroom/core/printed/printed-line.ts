@@ -18,6 +18,7 @@ import {
   ownField,
   raftFacts,
   optionalText,
+  parseNodeState,
 } from "../../../viewer/core/protocol/index.ts";
 import { kindName, messageKindOf } from "./message-kind.ts";
 import { type TestMark, markEvent, markIn, readNodeName, readNodeNames } from "./test-marks.ts";
@@ -46,6 +47,8 @@ export interface PrintedLine {
   readonly members?: readonly string[];
   /** The number of the node's instance that wrote the line. It grows with each restart. */
   readonly instance?: number;
+  /** The node's role as it was printed, if that is none that we know. */
+  readonly unknownRole?: string;
   /** A message's kind in the program's words, and its fields. */
   readonly sent?: { readonly name: string; readonly fields: RaftFields };
 }
@@ -112,7 +115,8 @@ function nodeLine(json: JsonObject): PrintedLine | undefined {
   const name = readNodeName(ownField(json, "node"));
   if (name === undefined) return undefined;
 
-  const role = optionalText(ownField(json, "role"))?.toLowerCase();
+  const printedRole = optionalText(ownField(json, "role"));
+  const role = printedRole?.toLowerCase();
   const state = role === "down" || role === "stopped" ? "inactive" : role;
   const facts: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(json)) {
@@ -129,8 +133,11 @@ function nodeLine(json: JsonObject): PrintedLine | undefined {
   // A `node` field alone is not enough, because many unrelated logs have one in each line.
   if (state === undefined && raft === undefined) return undefined;
 
+  const parsed = parseNodeState(state ?? "");
+  const isUnknown = parsed.role === undefined && parsed.otherWords.length > 0;
   return {
     message: nodeChange(name, { ...(state !== undefined && { state }), ...(raft && { raft }) }),
+    ...(isUnknown && printedRole !== undefined && { unknownRole: printedRole }),
   };
 }
 

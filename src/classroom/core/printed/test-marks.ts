@@ -47,7 +47,13 @@ const TEXT_LIMIT = 500;
 /**
  * The extra fields that a mark may have. A line with any other is taken for unrelated log output.
  */
-const EXTRA_FIELDS = new Set(["ts", "time", "passed", "members", "instance"]);
+export const EXTRA_FIELDS: ReadonlySet<string> = new Set([
+  "ts",
+  "time",
+  "passed",
+  "members",
+  "instance",
+]);
 
 /** Reads a node's name, which may be a string or a number. */
 export function readNodeName(value: unknown): string | undefined {

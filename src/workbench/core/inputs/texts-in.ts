@@ -106,6 +106,7 @@ export type TextKind =
   | { readonly type: "text"; readonly isLog: () => boolean }
   | ({ readonly type: "refused" } & FileRefusal);
 
+const ONE_A_LINE = "Write one JSON object a line, without indentation or a list around them.";
 const REPLAY_PAGE = /^\s*<[^]*?<title>[^<]*\bRaftglass<\/title>/;
 const HAR = /^\s*\{\s*"log"\s*:\s*\{/;
 const EVENT = /^data: ?([[{].*)$/m;
@@ -139,14 +140,19 @@ function textKindOf(beginning: string, { looksLikeLog, printed }: TextFormats): 
   const event = EVENT.exec(beginning)?.[1];
   if (event !== undefined && isExportMessage(event)) return { type: "messages", form: "events" };
 
-  if (/^\s*[[{]/.test(beginning)) {
-    const [first = ""] = new JsonCutter().add(beginning);
-    if (isExportMessage(first) || LONG_MESSAGE.test(beginning) || isRecordingValue(first)) {
-      return { type: "messages", form: "json" };
-    }
+  const [first] = /^\s*[[{]/.test(beginning) ? new JsonCutter().add(beginning) : [];
+  if (
+    LONG_MESSAGE.test(beginning) ||
+    (first && (isExportMessage(first) || isRecordingValue(first)))
+  ) {
+    return { type: "messages", form: "json" };
   }
 
   if (printed?.recognises(beginning)) return { type: "messages", form: "printed" };
+  if (first && printed?.recognises(first.replaceAll(/[\r\n]/g, "")) && !looksLikeLog(beginning)) {
+    return { type: "refused", sentence: ONE_A_LINE };
+  }
+
   return { type: "text", isLog: () => looksLikeLog(beginning) };
 }
 
