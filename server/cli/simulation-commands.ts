@@ -62,7 +62,7 @@ export function addSim(program: Command, { io, ended }: CommandContext): void {
     .option("--list-faults", "print the rules that can be switched off")
     .option(
       "--judge <file>",
-      "judge exercises: names and links in a list, CSV or mail; - reads stdin",
+      "judge exercises: names and links in a list, CSV or mail, or a link; - reads stdin",
     )
     .option("--json", "print one JSON object instead of the hash")
     .addHelpText("after", SIM_EXAMPLES)

@@ -194,3 +194,14 @@ test("a name can't control the terminal", async () => {
 test("a spreadsheet that is not CSV is named as the cause", async () => {
   expect((await judged("PK\u0003\u0004…")).err).toContain("Save the links as CSV");
 });
+
+test("a link may be given in place of a file, and a doubtful one counts for nobody", async () => {
+  const exercise = requireValue(EXERCISES[0], "an exercise");
+  const link = `${PAGE}${exercise.id}/${encodeRun(solve(exercise))}`;
+  expect(await runCommand(["sim", "--judge", link])).toMatchObject({ code: 0 });
+
+  const forward = "Von: Ann <ann@example.org>\nAn: Tom";
+  const { code, out } = await judged(`From: Tom <tom@example.org>\n\n${forward}\n\n${link}\n`);
+  expect(out).toMatch(/^Tom or Ann: another-leader: does not count\. Tom sent it/);
+  expect(code).toBe(4);
+});

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
-import { type Result, fail, groupBy, listOf } from "../../src/viewer/core/base/index.ts";
+import { type Result, fail, groupBy, listOf, ok } from "../../src/viewer/core/base/index.ts";
 import { decodeText } from "../../src/workbench/core/inputs/index.ts";
 import {
   EXERCISES,
@@ -34,7 +34,7 @@ interface MarkedHandIn {
   readonly actions: Run["actions"];
 }
 
-/** Prints a line for each student and link. `path`: a text file, or `-` for stdin. */
+/** Prints a line for each student and link. `path`: a text file, `-` for stdin, or a link. */
 export async function judgeExercises(path: string, isJson: boolean, io: Io): Promise<ExitCode> {
   const read = await readText(path, io);
   if (!read.ok) return exitWith(io, read.error);
@@ -87,6 +87,8 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
 }
 
 async function readText(path: string, { input }: Io): Promise<Result<string, string>> {
+  if (/^\w+:\/\/|#exercise=/.test(path)) return ok(path);
+
   try {
     const bytes = await (path === "-" ? buffer(input ?? process.stdin) : readFile(path));
     if (bytes.toString("latin1", 0, 4) === "PK\u0003\u0004") {
@@ -215,6 +217,7 @@ async function judgeHandIn(handIn: HandIn, stop: AbortSignal): Promise<MarkedHan
   });
   if (typeof link === "string") return mark({ type: "no-run", missing: link });
   if (link.runText === "") return mark({ type: "no-run", missing: NO_RUN });
+  if (handIn.doubt !== undefined) return mark({ type: "refused", reason: handIn.doubt });
 
   const exercise = EXERCISES.find((known) => known.id === link.exercise);
   if (exercise === undefined) {

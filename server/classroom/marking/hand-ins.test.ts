@@ -232,3 +232,82 @@ test.each([
 ])("%s is no heading in %j", async (name, list) => {
   expect(await read(list.replaceAll("URL", URL))).toContain(`${name}: ${NONE}`);
 });
+
+const TOM = "From: Tom Tutor <tom@example.org>\nTo: Tess Teacher <tess@example.org>\n";
+const ANN = "From: Ann Lee <ann@example.org>\nTo: course@example.org\n";
+const raw = (headers: string, subject: string, body: string, type = "text/plain"): string =>
+  `${headers}Subject: ${subject}\nMIME-Version: 1.0\nContent-Type: ${type}\n\n${body}\n`;
+const quoted = (text: string): string => text.replace(/^/gm, "> ");
+
+const GERMAN = "Von: Ann Lee <ann@example.org>\nGesendet: Montag\nAn: Tom Tutor\nBetreff: hw";
+const IN_HTML = `<div><b>From:</b> Ann Lee &lt;<a href="mailto:ann@example.org">ann@example.org</a>&gt;<br>
+<b>Sent:</b> Monday<br></div><p><a href="${URL}">my run</a></p>`;
+
+test.each([
+  ["in German", raw(TOM, "WG: hw", `FYI\n\n${GERMAN}\n\n${URL}`)],
+  ["with a new subject", raw(TOM, "late one", `Hier ist es:\n${GERMAN}\n\n${URL}`)],
+  ["saved as text", `${TOM}Subject: WG: hw\n\n${GERMAN}\n\n${URL}`],
+  ["quoted", raw(TOM, "Fwd: hw", quoted(`${GERMAN}\n\n${URL}`))],
+  ["in bold", raw(TOM, "FW: hw", `*From:* Ann Lee <ann@example.org>\n*Sent:* Monday\n\n${URL}`)],
+  ["in French, without addresses", raw(TOM, "TR: hw", `De : Ann Lee\nÀ : Tom Tutor\n\n${URL}`)],
+  ["in Chinese", raw(TOM, "转发：hw", `发件人：Ann Lee <ann@example.org>\n主题：hw\n\n${URL}`)],
+  [
+    "with the subject first",
+    raw(TOM, "hw", `Tárgy: hw\nDátum: 9:05\nFeladó: Ann Lee\n <a@b.hu>\n\n${URL}`),
+  ],
+  ["in HTML", raw(TOM, "FW: hw", IN_HTML, "text/html")],
+  ["in quoted HTML", raw(TOM, "Fwd: hw", `<blockquote>${IN_HTML}</blockquote>`, "text/html")],
+])("a forward %s names both people, and credits neither", async (_, mail) => {
+  expect((await readHandIns(mail)).handIns).toMatchObject([
+    { name: "Tom Tutor or Ann Lee", doubt: expect.stringContaining("Check whose it is") as string },
+  ]);
+});
+
+test.each([
+  [
+    "a quoted header",
+    `${quoted("From: Tess <tess@example.org>\nSent: Monday\nHand in.")}\n\n${URL}`,
+  ],
+  ["a quoted German header", `${quoted("Von: Tess <tess@example.org>\nAn: Ann Lee")}\n\n${URL}`],
+  ["an introduction", `On Monday at 9:05, Tess <tess@example.org> wrote:\n> Hand in.\n\n${URL}`],
+  ["a header below the link", `${URL}\n\nFrom: Tess <tess@example.org>\nSent: Monday\n\nHand in.`],
+  ["a German header below it", `${URL}\n\nVon: Tess <tess@example.org>\nAn: Ann Lee\n\nHand in.`],
+  [
+    "the recipient's header",
+    `Von: course@example.org\nAn: Ann Lee\nCc: Bob <b@example.org>\n\n${URL}`,
+  ],
+  ["a signature", `-- \nAnn\nEmail: lee@home.example\nPhone: 555 0100\n\nPS: ${URL}`],
+  ["a form", `Course: Distributed Systems\nName: Ann Lee\nGroup: 4\n\n${URL}`],
+  ["her own quoted mail", quoted(`From: Ann Lee <ann@example.org>\n\n${URL}`)],
+  ["her link in an answer", quoted(`From: course@example.org\n\nNo.\n${quoted(URL)}`)],
+])("a reply stays its sender's with %s", async (_, body) => {
+  expect(await read(raw(ANN, "Re: hw", body))).toEqual(["Ann Lee"]);
+});
+
+test("a quoted link belongs to its quoted header", async () => {
+  const body = `Thanks!\n${quoted(`From: Ann Lee <ann@example.org>\n\n${URL}`)}`;
+  const reply = raw("From: Tess <tess@example.org>\nTo: ann@example.org\n", "Re: hw", body);
+  expect(await read(reply)).toEqual([`Tess: ${NONE}`, "Ann Lee"]);
+});
+
+test("a server's tag doesn't hide a forward", async () => {
+  expect(await read(raw(TOM, "[EXTERNAL] Fwd: hw", `FYI\n\n${ANN}\n${URL}`))).toEqual(["Ann Lee"]);
+});
+
+test("an attached mail counts for its own sender, however it is encoded", async () => {
+  const attachments = [
+    `Content-Type: message/rfc822\n\n${raw(ANN, "hw", URL)}`,
+    part("message/rfc822", raw("From: Bob <b@example.org>\n", "hw", URL)),
+    part(
+      "application/octet-stream; name=hw.eml",
+      raw("From: Cem <c@example.org>\n", "hw", "Later."),
+    ),
+  ];
+  const mail = mailOf("Tom <t@example.org>", part("text/plain", "Hier."), ...attachments);
+  expect(await read(mail + raw("From: Dia <d@example.org>\n", "hw", URL))).toEqual([
+    "Ann Lee",
+    "Bob",
+    `Cem: ${NONE}`,
+    "Dia",
+  ]);
+});

@@ -2,7 +2,9 @@
 import { cellsIn } from "../../../src/viewer/core/base/index.ts";
 import { type ExerciseLink, LINK, type LinkedLine } from "./links-in-text.ts";
 import { findSetOffLines, readsLikeHeading } from "./list-headings.ts";
-import { type Mail, mailsIn } from "./mails.ts";
+import { mailsIn } from "./mails.ts";
+import { NAME, nameOf } from "./people.ts";
+import { type Mail, hasRun } from "./senders.ts";
 
 export interface HandIn {
   readonly line: number;
@@ -11,6 +13,8 @@ export interface HandIn {
   readonly label: string;
   /** The link, or why there is none. */
   readonly link: ExerciseLink | string;
+  /** Why the link can't be credited to anybody. */
+  readonly doubt?: string;
 }
 
 interface HandIns {
@@ -23,7 +27,11 @@ export async function readHandIns(text: string): Promise<HandIns> {
   const [above, ...mails] = await mailsIn(text);
   const list = readList(above?.lines ?? []);
   if (mails.length === 0) return list;
-  return { handIns: [...list.handIns, ...mails.flatMap(handInsOfMail)], skipped: [] };
+
+  // A doubt names the sender already, who may only have passed the link on.
+  const doubted = new Set(mails.flatMap(({ sender, stranger }) => (stranger ? [sender] : [])));
+  const listed = mails.filter((mail) => hasRun(mail) || !doubted.has(mail.sender));
+  return { handIns: [...list.handIns, ...listed.flatMap(handInsOfMail)], skipped: [] };
 }
 
 /**
@@ -53,11 +61,8 @@ function labelOf({ text }: LinkedLine): string {
 }
 
 const withoutColon = (label: string): string => label.replace(/:$/, "").trim();
-/** A person's name: up to five words, of which the first and the last begin with a capital. */
-const NAME =
-  /^(?:[\p{Lu}\p{Lo}][\p{L}\p{M}'’.-]*,? (?:\S+ ){0,3})?[\p{Lu}\p{Lo}][\p{L}\p{M}'’-]*$/u;
 
-function handInsOfMail({ sender = "", lines }: Mail): readonly HandIn[] {
+function handInsOfMail({ sender, stranger, lines }: Mail): readonly HandIn[] {
   const linked = lines.filter(({ links }) => links.length > 0);
   // A mail with several names before its runs is a tutor's list, not one student's hand-in.
   const names = linked
@@ -76,7 +81,12 @@ function handInsOfMail({ sender = "", lines }: Mail): readonly HandIn[] {
 
   // Prefer links with a run, because a reply also quotes the teacher's link to the task.
   const runs = whole.links.filter(({ runText }) => runText !== "");
-  return handInsOf(runs.length > 0 ? { ...whole, links: runs } : whole, sender);
+  const line = runs.length > 0 ? { ...whole, links: runs } : whole;
+  if (stranger === undefined) return handInsOf(line, nameOf(sender));
+
+  const [own, other] = [nameOf(sender), nameOf(stranger)];
+  const doubt = `${own} sent it, below lines that name ${other}. Check whose it is.`;
+  return handInsOf(line, `${own} or ${other}`).map((handIn) => ({ ...handIn, doubt }));
 }
 
 const SEPARATORS = ["\t", ";", ",", "|"];

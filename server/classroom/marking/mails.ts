@@ -2,118 +2,119 @@
  * Cuts a text into mails. A *raw* mail has its MIME headers, as in .eml and mbox files. Others were
  * saved as text, pasted, or forwarded within a raw one, and begin at their `From:` line.
  */
-import PostalMime, { type Address, addressParser } from "postal-mime";
+import PostalMime, { type Attachment, type Email } from "postal-mime";
 import { decodeText } from "../../../src/workbench/core/inputs/index.ts";
-import { type LinkedLine, linkedLines } from "./links-in-text.ts";
-
-export interface Mail {
-  /** A name, or else an address. Undefined for the lines above the first mail. */
-  readonly sender: string | undefined;
-  readonly lines: readonly LinkedLine[];
-}
+import { htmlAsText } from "./html-lines.ts";
+import { linkedLines } from "./links-in-text.ts";
+import { type Mail, type MailLine, cutAtSenders, hasRun } from "./senders.ts";
 
 /** A run of header lines, which may be folded. */
 const HEADERS = /^(?:[\w-]+:.*\n(?:[ \t].*\n)*)+/gm;
 const RAW_HEADER = /^(?:MIME-Version|Content-Type|Content-Transfer-Encoding|Message-ID):/im;
 const ENCODED = /^Content-Transfer-Encoding:\s*(?:base64|quoted-printable)/im;
-const FORWARD = /^\s*fwd?:/i;
-const FROM = /^((?:> ?)*)From:(.*)/i;
-/** Shows that a `From:` without an address, as Outlook writes it, begins a mail. */
-const BELOW_FROM = /^(?:Sent|To):\s/i;
+const BOUNDARY = /;\s*boundary=(?:"([^"]+)"|([^\s;]+))/i;
+/** A mail server may put a tag such as `[EXTERNAL]` before a subject. */
+const FORWARD = /^(?!.*\bre:.*\bfwd?:).*\bfwd?:/i;
+const REPLY = /^(?:\s*\[[^\]]*\])*\s*re:/i;
+/** How many mails may be attached within each other. */
+const MOST_NESTED = 5;
+
+/** The lines of the file that a raw mail has. */
+interface LineRange {
+  readonly first: number;
+  readonly count: number;
+}
 
 export async function mailsIn(saved: string): Promise<readonly Mail[]> {
   const text = saved.replaceAll(/\r\n?/g, "\n");
-  const starts = [...text.matchAll(HEADERS)]
-    .filter(([headers]) => /^From:/im.test(headers) && RAW_HEADER.test(headers))
-    .map(({ index }) => index);
+  const starts = findRawMails(text);
 
   const above = text.slice(0, starts[0]);
-  const mails = [...cutAtSenders({ sender: undefined, lines: linkedLines(above) }, [])];
-  let firstLine = above.split("\n").length;
+  const mails = [...cutAtSenders(linkedLines(above), undefined)];
+  let first = above.split("\n").length;
   for (const [at, start] of starts.entries()) {
     const raw = text.slice(start, starts[at + 1]);
-    mails.push(...(await readRawMail(raw, firstLine)));
-    firstLine += raw.split("\n").length - 1;
+    // What has no transfer encoding was decoded with the file, so its charset no longer applies.
+    const inUtf8 = raw.replace(HEADERS, (headers) =>
+      ENCODED.test(headers) ? headers : headers.replace(/(;\s*charset=)"?[\w-]+"?/i, "$1utf-8"),
+    );
+    mails.push(...(await readRawMail(inUtf8, { first, count: raw.trimEnd().split("\n").length })));
+    first += raw.split("\n").length - 1;
   }
 
   return mails;
 }
 
-/** Returns the mail, and those that it forwards. */
-async function readRawMail(raw: string, firstLine: number): Promise<readonly Mail[]> {
-  // What has no transfer encoding was decoded with the file, so its charset no longer applies.
-  const inUtf8 = raw.replace(HEADERS, (headers) =>
-    ENCODED.test(headers) ? headers : headers.replace(/(;\s*charset=)"?[\w-]+"?/i, "$1utf-8"),
-  );
-  const mail = await PostalMime.parse(inUtf8);
-  const { from, to = [], subject = "", text = "", html = "" } = mail;
+/** Where each raw mail begins. One that is attached belongs to the mail around it. */
+function findRawMails(text: string): readonly number[] {
+  const starts: number[] = [];
+  let end = 0;
+  for (const { 0: headers, index } of text.matchAll(HEADERS)) {
+    if (index < end || !/^From:/im.test(headers) || !RAW_HEADER.test(headers)) continue;
+    starts.push(index);
 
-  const attached = mail.attachments.flatMap(({ mimeType, content }) => {
-    if (!mimeType.startsWith("text/") || typeof content === "string") return [];
+    const [, quoted, boundary = quoted] = BOUNDARY.exec(headers) ?? [];
+    if (boundary !== undefined) end = text.indexOf(`\n--${boundary}--`, index);
+  }
+
+  return starts;
+}
+
+/** Returns the mail, and those that it forwards. */
+async function readRawMail(
+  raw: string | Uint8Array,
+  range: LineRange,
+  depth = 0,
+): Promise<readonly Mail[]> {
+  const mail = await PostalMime.parse(raw, { forceRfc822Attachments: true });
+  const { from: sender = { name: "", address: "" }, to = [], cc = [], subject = "" } = mail;
+  const headerLines =
+    typeof raw === "string" ? raw.slice(0, raw.indexOf("\n\n")).split("\n").length : 1;
+
+  // Decoded lines keep numbers within their mail.
+  const lines = linesOf(mail, headerLines).map((line) => ({
+    ...line,
+    number: range.first + Math.min(line.number, range.count) - 1,
+  }));
+  const [outer, ...inner] = cutAtSenders(lines, { sender, recipients: [...to, ...cc], subject });
+  // What a reply quotes is no hand-in, unless it has a run.
+  const forwarded = REPLY.test(subject) ? inner.filter(hasRun) : inner;
+
+  const attached: Mail[] = [];
+  for (const { content } of depth < MOST_NESTED ? mail.attachments.filter(isMail) : []) {
+    const bytes = typeof content === "string" ? content : new Uint8Array(content);
+    attached.push(...(await readRawMail(bytes, range, depth + 1)));
+  }
+
+  // Somebody who only passes on another's run is no student.
+  const isPassedOn = attached.some(hasRun) || (FORWARD.test(subject) && forwarded.some(hasRun));
+  return [...(isPassedOn && !hasRun(outer) ? [] : [outer]), ...forwarded, ...attached];
+}
+
+function isMail({ mimeType, filename }: Attachment): boolean {
+  return mimeType === "message/rfc822" || /\.eml$/i.test(filename ?? "");
+}
+
+/** The subject, the text and the attached texts, with a blank line for each other header line. */
+function linesOf(mail: Email, headerLines: number): readonly MailLine[] {
+  const { subject = "", text = "", html = "" } = mail;
+  const attached = mail.attachments.flatMap((attachment) => {
+    const { mimeType, content } = attachment;
+    const isText = mimeType.startsWith("text/") && !isMail(attachment);
+    if (!isText || typeof content === "string") return [];
     const decoded = decodeText(new Uint8Array(content));
     return decoded.ok ? decoded.value : [];
   });
 
+  const own = linkedLines(`Subject: ${subject}${"\n".repeat(headerLines + 1)}${text}`);
+  const below = (more: string): readonly MailLine[] =>
+    linkedLines(more).map((line) => ({ ...line, number: line.number + own.length - 1 }));
+
   // The HTML repeats the text, but may have a link that the text lacks.
   const hasLink = linkedLines(text).some(({ links }) => links.length > 0);
-  const body = [text, hasLink ? "" : html, ...attached].filter(Boolean).join("\n");
-  const gap = "\n".repeat(raw.slice(0, raw.indexOf("\n\n")).split("\n").length + 1);
-
-  // Decoded lines keep numbers within their mail.
-  const count = raw.trimEnd().split("\n").length;
-  const lines = linkedLines(`Subject: ${subject}${gap}${body}`).map((line) => ({
+  const ofHtml = below(hasLink ? "" : htmlAsText(html)).map((line) => ({
     ...line,
-    number: firstLine + Math.min(line.number, count) - 1,
+    isFromHtml: true,
   }));
-  const [outer, ...forwarded] = cutAtSenders({ sender: nameOf(from), lines }, to);
-
-  // Somebody who only passes on another's run is no student.
-  const isPassedOn = FORWARD.test(subject) && forwarded.some(hasRun);
-  return outer === undefined || (isPassedOn && !hasRun(outer)) ? forwarded : [outer, ...forwarded];
-}
-
-function hasRun({ lines }: Mail): boolean {
-  return lines.some(({ links }) => links.some(({ runText }) => runText !== ""));
-}
-
-/** Cuts a mail at each `From:`, unless that only quotes one of its `recipients`, as a reply does. */
-function cutAtSenders(outer: Mail, recipients: readonly Address[]): readonly Mail[] {
-  const mails = [{ sender: outer.sender, lines: [] as LinkedLine[] }];
-  for (const [at, line] of outer.lines.entries()) {
-    const from = readSender(outer.lines, at);
-    if (from && !recipients.some((each) => isSamePerson(from, each))) {
-      mails.push({ sender: nameOf(from), lines: [] });
-    }
-    mails.at(-1)?.lines.push(line);
-  }
-
-  return mails;
-}
-
-/** The sender, if a `From:` header begins at this line. It may be quoted, and folded. */
-function readSender(lines: readonly LinkedLine[], at: number): Address | undefined {
-  const [, quote = "", begun] = FROM.exec(lines[at]?.text ?? "") ?? [];
-  if (begun === undefined) return undefined;
-
-  const textAt = (line: number): string => lines[line]?.text.slice(quote.length) ?? "";
-  let value = begun;
-  let next = at + 1;
-  for (; !value.includes("@") && /^[ \t]+\S/.test(textAt(next)); next++) {
-    value += textAt(next);
-  }
-  if (!value.includes("@") && !BELOW_FROM.test(textAt(next))) return undefined;
-
-  // Outlook writes "Ann <a@b<mailto:a@b>>" and "Ann [mailto:a@b]".
-  const plain = value.replace(/<mailto:[^>]*>/, "").replace(/\[mailto:([^\]]*)\]/, "<$1>");
-  return addressParser(plain, { flatten: true })[0];
-}
-
-function nameOf(person: Address | undefined): string {
-  return person?.name || (person?.address ?? "");
-}
-
-function isSamePerson(one: Address, other: Address): boolean {
-  return one.address
-    ? one.address.toLowerCase() === other.address?.toLowerCase()
-    : one.name === other.name;
+  return [...own, ...ofHtml, ...below(attached.join("\n"))];
 }
