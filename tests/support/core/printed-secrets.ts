@@ -1,6 +1,15 @@
 /** The ways in which servers and their tools print a secret. `§` stands for it. */
 
 export const PRINTED_SECRETS: readonly string[] = [
+  // Any program
+  "dbpass=§ dbuser=a",
+  "VAULT_DEV_ROOT_TOKEN_ID=§",
+  "curl -s -uroot:§ http://a:2379/version",
+  "<user>a</user><password>§</password>",
+  'acl { tokens { agent = "§" default = "§" } }',
+  '[["Accept","*/*"],["Authorization","§"],["X-Api-Key", "§"]]',
+  '{"secret":{"value":"§"}}',
+  '{"name":"API_TOKEN","value":"§"}',
   // etcd
   "authenticate:<name:root simple_token:§>",
   "authorized root, token is §",

@@ -27,6 +27,7 @@ export { countOf, inWords, listOf, plural } from "./words.ts";
 export { ADDRESSES_LIMIT, joinAddresses, parseAddresses, splitAddresses } from "./address-list.ts";
 export {
   MASK,
+  HEADER_NAME,
   isSecretField,
   maskField,
   maskForms,

@@ -13,7 +13,7 @@ const KEY_KINDS =
   "signing|shared|licen[sc]e|auth|client|session|ssh|tls|keystore|hmac";
 /** The endings that mark a name as that of a secret, as in `db_password` or `authToken`. */
 const NAMES =
-  `${PASSWORD}|tokens(?=\\\\*"|=")|token|secret(?:[-_ ]?id)?|` +
+  `${PASSWORD}|tokens(?=\\\\*"|=")|token(?:[-_]?id)?|secret(?:[-_ ]?id)?|` +
   `encrypt|credentials?|creds|cookie(?: hash)?|jwt|` +
   String.raw`auth(?:orization)?|bearer|sig(?:nature)?|key(?:[-_]data| \d{1,2})?`;
 /** Matches a secret's name, the separator after it, and the bracket or quote before its value. */
@@ -48,6 +48,10 @@ const SHORT_NAME = /^\w{1,5}(?![\w+=@!#$%-])/;
 const PATH = /^(?:\.{0,2}\/[a-z][a-z\d._-]*\/|[A-Z]:\\|[\w./-]+\.(?:pem|key)\b)/;
 const RANDOM = /^(?=[\w+/.=-]{0,40}?(?:\d|[a-z][A-Z]))\w[\w+/.=-]{15}/;
 const BASE64_KEY = /^(?:[A-Za-z\d+/]{22}==|[A-Za-z\d+/]{43}=)/;
+/** What precedes “pass” in ordinary words. */
+const WORD_ON_PASS = /(?:by|com|sur|tres|over|under|multi|high|low|band|first|last|single)$/i;
+/** Tells a header's name in a list from a node's, such as “auth”. */
+export const HEADER_NAME = /authorization|cookie|password|\w{1,60}[-_][a-z]/i;
 const NEAR = 80;
 
 const SLASHES = String.raw`:\\?\/\\?\/`;
@@ -81,7 +85,7 @@ const ADDRESSES = [
 /** Patterns for secrets that need no name to be recognised. The first group of each is kept. */
 const FORMS = [
   ...ADDRESSES,
-  /((?:--user[= ]| -u |_USER=)\\?["']?[\w.@-]{1,64}:)(?!\/\/|\d{1,5}\b)[^\s"'\\]+/g,
+  /((?:--user[= ]| -u |curl\b.{0,200}? -u|_USER=)\\?["']?[\w.@-]{1,64}:)(?!\/\/|\d{1,5}\b)[^\s"'\\]+/g,
   /(discovery\.etcd\.io\/|\/v1\/acl\/(?:info|destroy|clone)\/)[\w-]{16}[\w-]*/g,
   /(amqp_params_\w{1,9},\s{0,80}<<[^>]{0,128}>>,\s{0,80}<<\\{0,8}")[^"\\]+/g,
   /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)[\w\s+/=\\]*[\w+/=]/g,
@@ -97,7 +101,7 @@ const ANY_FORM = new RegExp(FORMS.map(({ source }) => source).join("|"));
 
 /** A quick filter for `mayHoldSecret`: words that stand near a secret, even in escaped JSON. */
 const HINT = new RegExp(
-  "pass|pwd|token|secret|encrypt|cred|cookie|jwt|auth|bearer|sig|key|eyJ|k10|amqp_|" +
+  "pass|pwd|token|secret|encrypt|cred|cookie|jwt|auth|bearer|sig|key|eyJ|k10|amqp_|curl|" +
     String.raw`[-_]user| -u |etcd\.io\/\w{16}|\/acl\/|hv[sbr]\.|@(?:tcp|unix|\[|[\w.-]{1,253}:\d)`,
   "i",
 );
@@ -112,7 +116,7 @@ export function mayHoldSecret(text: string): boolean {
 }
 
 export function maskSecrets(text: string): string {
-  return mayHoldSecret(text) ? maskNamed(maskForms(text)) : text;
+  return mayHoldSecret(text) ? maskNamed(maskApart(maskForms(text))) : text;
 }
 
 /**
@@ -191,6 +195,47 @@ interface NamedValue {
   readonly value: string;
 }
 
+const QUOTE = String.raw`\\{0,8}"`;
+const VALUE_FIELD = `(?:${QUOTE})?value(?:${QUOTE})?: ?`;
+/** The ways to keep a name apart from its value. Each captures the name, and what opens the value. */
+const APART = [
+  // {"name":"API_TOKEN","value":"
+  String.raw`(?:name|key)(?:${QUOTE})?: ?${QUOTE}([^"\\]{1,80})${QUOTE},? ?${VALUE_FIELD}(${QUOTE})`,
+  // "secret":{"value":"
+  String.raw`(?<![\w-])([\w-]{1,60})(?:${QUOTE})?: ?\{ ?${VALUE_FIELD}(${QUOTE})`,
+  // ["Authorization","
+  String.raw`\[ ?${QUOTE}(?=${HEADER_NAME.source})([\w-]{1,60})${QUOTE}, ?(${QUOTE})`,
+  // <password>
+  String.raw`<([\w.:-]{1,60})(>)(?=[^<]{1,2000}</\1>)`,
+].map((source) => new RegExp(source, "gi"));
+const MAY_BE_APART = /value|\[ ?\\{0,8}"|<\/|tokens/i;
+/** Consul's block of tokens, whose fields have harmless names. */
+const TOKENS_BLOCK = /\btokens\\{0,8}"? ?[=:]? ?\{[^{}]{1,2000}/g;
+
+/** Masks the values whose secret's name isn't right before them. */
+function maskApart(text: string): string {
+  if (!MAY_BE_APART.test(text)) return text;
+  return APART.reduce(maskApartForm, text).replace(TOKENS_BLOCK, (block) =>
+    block.replace(/([=:] ?\\{0,8}")[^"\\]+/g, `$1${MASK}`),
+  );
+}
+
+function maskApartForm(text: string, form: RegExp): string {
+  const masked = new EditedText(text);
+  form.lastIndex = 0;
+  for (let found = form.exec(text); found !== null; found = form.exec(text)) {
+    const [, name = "", opening = ""] = found;
+    const from = form.lastIndex;
+    const end = quotedEnd(text, from, opening === ">" ? "<" : opening);
+    const value = text.slice(from, end);
+    // A quoted text with a line break is damaged JSON, whose end `maskDamagedJson` finds.
+    const isDamaged = opening !== ">" && value.includes("\n");
+    if (!isDamaged && isSecretField(name, value)) masked.replace(from, end, MASK);
+    form.lastIndex = end;
+  }
+  return masked.toString();
+}
+
 /** Masks the values that follow a secret's name, as in `password=…`. */
 function maskNamed(text: string): string {
   const masked = new EditedText(text);
@@ -235,8 +280,10 @@ function isSecret(named: NamedValue): boolean {
   const { before, name, separator, value } = named;
   const sign = separator.trim();
 
-  // These short names don't count at the end of a longer word, such as “bypass”.
-  if (/^(?:pass|sig|auth)$/.test(name) && /[a-z]$/.test(before)) return false;
+  // These short names don't count at the end of a longer word, except in a setting like “dbpass=”.
+  const isSetting =
+    name === "pass" && (sign === "=" || named.isQuoted) && !WORD_ON_PASS.test(before);
+  if (/^(?:pass|sig|auth)$/.test(name) && /[a-z]$/.test(before) && !isSetting) return false;
   if (/^(?:key|cred|pwd)/i.test(name) && PATH.test(value)) return false;
   if (/^sig/i.test(name)) return (isUrlParameter(named) && sign === "=") || RANDOM.test(value);
 

@@ -2,6 +2,7 @@
 import {
   type JsonObject,
   type JsonRewrite,
+  HEADER_NAME,
   MASK,
   isSecretField,
   maskField,
@@ -52,7 +53,7 @@ function createMasking(depth: number): Masking {
   return {
     text,
     name: (name) => (PLAIN_NAME.test(name) ? name : text("", name)),
-    object: (_, object) => maskTogether(object),
+    object: maskTogether,
   };
 }
 
@@ -68,14 +69,14 @@ function createRedaction(text: Masking["text"]): Redaction {
   const inCommand: Masking = {
     ...MASKING,
     text,
-    object: (key, object) => (key === "evidence" ? ownEvidence(object) : maskTogether(object)),
+    object: (key, object) => (key === "evidence" ? ownEvidence(object) : maskTogether(key, object)),
   };
 
   return {
     ...inCommand,
     mayApply: (json) => json.includes("quote") || mayHoldSecret(json),
     object: (key, object) =>
-      key === "evidence" ? ownEvidence(object) : withMaskedCommand(maskTogether(object)),
+      key === "evidence" ? ownEvidence(object) : withMaskedCommand(maskTogether(key, object)),
     // A command is masked as a whole. Doing that for each command within it would multiply the work.
     inField: (object, name) => (name === "command" && "applied" in object ? inCommand : undefined),
   };
@@ -99,10 +100,11 @@ export function redactDetails(text: string): string {
  * Masks secrets that can only be recognised from the surrounding object. Those within a value are
  * left for that value's own turn.
  */
-function maskTogether(object: JsonObject): JsonObject {
+function maskTogether(name: string, object: JsonObject): JsonObject {
   const masked: Record<string, unknown> = {};
   // Container environments list variables as name/value pairs.
   if (isSecretPair(object["name"], object["value"])) masked["value"] = MASK;
+  if (isSecretPair(name, object["value"])) masked["value"] = MASK;
 
   // A client's request names its key beside the values.
   for (const field of ["value", "latest"]) {
@@ -113,11 +115,21 @@ function maskTogether(object: JsonObject): JsonObject {
     const field = object[key];
     if (typeof field === "number" && /pass(?:word|wd)$/i.test(key)) {
       masked[key] = maskField(key, `${field}`);
+    } else if (name === "tokens" && typeof field === "string") {
+      masked[key] = maskField("token", field);
+    } else if (Array.isArray(field) && field.some(isSecretHeader)) {
+      masked[key] = field.map((item: unknown) => (isSecretHeader(item) ? [item[0], MASK] : item));
     }
   }
 
   const isSame = Object.keys(masked).every((key) => masked[key] === object[key]);
   return isSame ? object : { ...object, ...masked };
+}
+
+/** As in `["Authorization", "…"]`. */
+function isSecretHeader(item: unknown): item is readonly [string, string] {
+  if (!Array.isArray(item) || item.length !== 2) return false;
+  return isSecretPair(item[0], item[1]) && HEADER_NAME.test(String(item[0]));
 }
 
 function isSecretPair(name: unknown, value: unknown): boolean {

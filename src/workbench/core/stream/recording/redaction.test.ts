@@ -316,3 +316,17 @@ describe("hostile input", { tags: "long" }, () => {
     expect(redactFrame(wire)).not.toContain("MADEUP");
   });
 });
+
+it.each([
+  {
+    headers: [
+      ["Accept", "*/*"],
+      ["Authorization", "MADEUP"],
+    ],
+    network: [["auth", "db"]],
+  },
+  { secret: { value: "MADEUP" }, limit: { value: "5" } },
+  { acl: { tokens: { agent: "MADEUP" } } },
+])("a value is masked if the name of its secret stands apart, in %j", (payload) => {
+  expect(redactFrame(event(payload))).toBe(event(payload).replace("MADEUP", "***"));
+});
