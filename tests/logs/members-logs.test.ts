@@ -81,3 +81,13 @@ test.each([
   const text = lines.map((line, at) => `2026-03-09T10:00:0${at}.500Z ${line}\n`).join("");
   expect((await told([["paste.log", text]])).members).toHaveLength(count);
 });
+
+test("a Consul client is known by its logger, even without its startup lines", async () => {
+  const at = (second: number): string => `2026-03-09T10:00:0${second}.000Z [INFO]  agent`;
+  const { members, problems } = await told([
+    ["a.log", `${at(1)}.server.raft: entering leader state: leader="Node at a:8300 [Leader]"\n`],
+    ["web.log", `${at(6)}: Caught: signal=terminated\n${at(6)}.client: shutting down client\n`],
+  ]);
+  expect(members).toHaveLength(1);
+  expect(problems).toEqual([]);
+});

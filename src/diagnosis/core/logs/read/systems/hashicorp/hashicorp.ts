@@ -261,6 +261,12 @@ const LINES: readonly LinePattern[] = [
     /^(?:2|15|interrupt|terminated)$/.test(valueOf("signal")) ? SHUTDOWN : [],
   ),
   line(ROUTINE, () => []),
+  // Only a Consul client has this logger.
+  line(
+    /^(agent\.client[.\w]*: )?(?:shutting down client|RPC failed to server|serf: |memberlist: )/,
+    ([, logger], valueOf) =>
+      (logger ?? valueOf("@module")).startsWith("agent.client") ? [{ type: "client" }] : [],
+  ),
 ];
 
 /** Lets a pattern accept the `raft ` that older versions of Weaviate put before each message. */
@@ -294,6 +300,7 @@ export const HASHICORP: LogSystem = {
     "configuration",
     "Node name",
     "Server: false",
+    "agent.client",
     "ing LAN server",
     "adding server",
     "Starting",
