@@ -111,6 +111,15 @@ test("a relay on loopback has no QR code, and says what to do", async ({
   await expect(dialogOf(page).getByRole("img")).toHaveCount(0);
 });
 
+test("a demo on loopback says how to start it for a class", async ({ page }) => {
+  const demo = await start("demo", "--no-chaos");
+  await page.goto(demo.page);
+  await expect(page.locator(".demo-actions")).toBeVisible();
+  await copied(page, text.copy);
+  await sharePanel(page).getByRole("button", { name: text.show }).click();
+  await expect(dialogOf(page)).toContainText("raftglass demo --host 0.0.0.0");
+});
+
 test("the link to another exporter lacks the server's token", async ({
   page,
   raftglass,

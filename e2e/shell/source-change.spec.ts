@@ -1,6 +1,7 @@
 /** Filters, searches and selections end with their source. */
 import { readFileSync, readdirSync } from "node:fs";
 import type { Page } from "@playwright/test";
+import { changeSource } from "../support/find.ts";
 import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
 import { sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
 import { startText } from "../../src/workbench/app/start/start.text.ts";
@@ -99,4 +100,21 @@ test("the nodes, the messages and the sequence of another cluster are unfiltered
   await expect(node.locator("option:checked")).toHaveText(eventsText.filters.allNodes);
   await expect(search).toHaveValue("");
   await expect(page).not.toHaveURL(/find=/);
+});
+
+test("Change source shows the progress of a file that it is opening", async ({ page, plain }) => {
+  await plain.visit("");
+  await open(page, sample("election"));
+  await changeSource(page);
+  const dialog = page.getByRole("dialog", { name: startText.change.title });
+
+  // The file never arrives.
+  await page.evaluate(() => {
+    const never = () => new Promise<never>(() => {});
+    Object.assign(Blob.prototype, { stream: () => new ReadableStream(), arrayBuffer: never });
+    Object.assign(Worker.prototype, { postMessage: () => {} });
+  });
+  const file = { name: "slow.log", mimeType: "text/plain", buffer: Buffer.from("a line") };
+  await dialog.getByLabel(startText.recording.input).setInputFiles(file);
+  await expect(dialog.getByRole("progressbar")).toBeInViewport();
 });

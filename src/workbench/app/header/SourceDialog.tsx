@@ -1,4 +1,5 @@
 /** Changes to another source, compares with another recording, or closes the source. */
+import { OpeningNotice } from "../files/LoadingBar.tsx";
 import { startText } from "../start/start.text.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { usePage, useAppStore } from "../ui/page/index.ts";
@@ -22,6 +23,8 @@ export function SourceDialog({ onClose }: { onClose: () => void }) {
 
   return (
     <Dialog className="source-dialog" title={change.title} onClose={onClose}>
+      {/* The dialog stays until a file has opened, and covers the page's own notice. */}
+      <OpeningNotice />
       <SourceForm onOpened={onClose} />
       <SampleButtons onOpen={onClose} />
       {isRecording && (

@@ -8,7 +8,7 @@ import { Button } from "../ui/controls/index.ts";
 import { copyText } from "../ui/copy-text.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { lazyPart } from "../ui/lazy-part.tsx";
-import { usePage } from "../ui/page/index.ts";
+import { usePage, useAppStore } from "../ui/page/index.ts";
 import { liveLinkText as text } from "./export.text.ts";
 import { linkPageOf } from "./link-page.ts";
 import { type LiveLinks, liveLinksOf } from "./live-link.ts";
@@ -91,12 +91,13 @@ export function LiveLinkDialog({ onClose }: { onClose: () => void }) {
 /** Says how to let other machines in. */
 function HostAdvice({ watched }: { watched: string }) {
   const isOfCommand = readMetaTag("raftglass-server") === "command" && takesServerToken(watched);
+  const isDemo = useAppStore(({ demo }) => demo !== undefined);
 
   return (
     <>
       <p>{isOfCommand ? text.restart : text.needsRelay}</p>
       <code className="live-link-text" translate="no">
-        {text.command(isOfCommand ? undefined : watched)}
+        {isOfCommand && isDemo ? text.demoCommand : text.command(isOfCommand ? undefined : watched)}
       </code>
     </>
   );

@@ -118,6 +118,7 @@ export const liveLinkText = {
   needsRelay:
     "Other devices can’t reach this page or its exporter, so there is no QR code. To let them " +
     "watch, serve the page with a relay instead:",
+  demoCommand: "raftglass demo --host 0.0.0.0",
   command(exporter: string | undefined) {
     // The relay's own stream has this port by default.
     const port = exporter?.includes(":10100/") === true ? " --export-port 10200" : "";
