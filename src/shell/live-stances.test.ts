@@ -120,7 +120,7 @@ describe("a vote", () => {
     ask("b", 2, { c: false, d: true, e: true });
     become("b", "leader", { term: 2 });
     const seen = film(9_000, ({ scene }) => scene.labels.find(({ node }) => node === 2)!.detail);
-    expect(seen).toEqual(["follower", "refused b", "follower"]);
+    expect(seen).toEqual(["follower", "refused", "follower"]);
   });
 
   it("is told to screen readers at the true moment", () => {

@@ -28,11 +28,11 @@ it.each([
   ["17:11:20.750", true],
 ])("waits for a leftover candidate's new term: at %s it asks for votes: %s", (until, isAsking) => {
   const run = "pfsd-leftover-candidate";
-  const texts = [watchRun(run, until).header, verdictAt(readRun(run, until).text)?.sentence];
-  expect(texts.map((text) => text?.includes("host-1 is asking for votes"))).toEqual([
-    isAsking,
-    isAsking,
-  ]);
+  const asking = "host-1 is asking for votes";
+  expect(verdictAt(readRun(run, until).text)?.sentence.includes(asking)).toBe(isAsking);
+
+  // Its new campaign is refused at once, and the header follows the graph's “not elected”.
+  expect(watchRun(run, until).header).not.toContain(asking);
 });
 
 it.each([

@@ -41,7 +41,7 @@ describe.each([true, false])("with terms: %s", (hasTerms) => {
 
   it("gives a leader that is back no ring from its old election", () => {
     const { become, pass, tallies } = elected();
-    pass(5_000);
+    pass(8_000);
     become("b", "inactive", 2);
     pass(500);
     become("b", "leader", 2);

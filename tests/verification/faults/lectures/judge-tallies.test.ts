@@ -59,7 +59,7 @@ test.each([
 
 test.each([
   ["just won", [{ type: "won", at: 5, member: "a", term: 2 }], 5_000, []],
-  ["won long ago", [{ type: "won", at: 5, member: "a", term: 2 }], 7_000, ["its win is old"]],
+  ["won long ago", [{ type: "won", at: 5, member: "a", term: 2 }], 10_000, ["its win is old"]],
   ["stands again", [{ type: "entered term", at: 9, member: "a", term: 3 }], 5_000, [OVERTAKEN]],
   ["has been replaced", [{ type: "won", at: 9, member: "b", term: 3 }], 5_000, [OVERTAKEN]],
   [

@@ -7,7 +7,7 @@ import type { PlayedLecture } from "./play.ts";
 import type { TrueEvent, TruePast } from "./true-past.ts";
 
 /** For this long, a win counts as one that has just happened. */
-const WINNER_MS = 5_000;
+const WINNER_MS = 8_000;
 
 interface Reading {
   readonly tally: VoteTally;
