@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
 import { writeReplayOf } from "../workbench/app/slow-motion/writes.ts";
-import { reportsInView } from "../workbench/app/store/reports-in-view.ts";
+import { reportsInView } from "../workbench/app/store/slide-in-view.ts";
 import { requestsOf, storedValueOf } from "../viewer/core/clients/index.ts";
 
 test("nobody holds a write's value, or is told of it, before the step that commits it", () => {

@@ -3,7 +3,7 @@ import { useShallow } from "zustand/react/shallow";
 import { requestsOf } from "../../../viewer/core/clients/index.ts";
 import { watchWrite } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
-import { reportsInView } from "../store/reports-in-view.ts";
+import { reportsInView } from "../store/slide-in-view.ts";
 import { RequestTable } from "../ui/actions/index.ts";
 import { useAppStore, usePage } from "../ui/page/index.ts";
 import "./requests.css";

@@ -3,6 +3,7 @@ import type { Instant } from "../../../viewer/core/base/index.ts";
 import { PastObserver } from "../../core/history/playhead/index.ts";
 import type { WriteReplay } from "../../core/history/tell/election-replay/index.ts";
 import { type ReturnReplay, replayReturn } from "../../core/history/tell/return-replay/index.ts";
+import { SlideSource } from "../../core/history/tell/slide/index.ts";
 import { type WonElection, replayWrite } from "../../core/history/tell/write-replay/index.ts";
 import { requestsOf, serialMarksOf } from "../../../viewer/core/clients/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
@@ -13,12 +14,11 @@ import { memberNames } from "../ui/session-history.ts";
 
 export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | undefined {
   const { cluster } = session.journal.observer;
-  const history = replicatedLogOf(session);
   const nameOf = memberNames(session, cluster);
   const elections = wonElections(session);
 
   return replayWrite(entry, {
-    history,
+    slides: new SlideSource(session.journal, replicatedLogOf(session)),
     eventLog: session.fullEventLog,
     cluster,
     elections,
@@ -32,17 +32,11 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
 export function returnReplayOf(session: Session, at: Instant): ReturnReplay | undefined {
   const { journal, fullEventLog: eventLog } = session;
   const history = replicatedLogOf(session);
-  const past = new PastObserver(journal);
   const found = history.returnsUntil(at).at(-1);
-  if (found?.at !== at || at < past.from) return undefined;
+  if (found?.at !== at || at < new PastObserver(journal).from) return undefined;
 
   const nameOf = memberNames(session, journal.observer.cluster);
-  return replayReturn(found, {
-    history,
-    eventLog,
-    nameOf,
-    clusterAt: (then) => past.at(then).cluster,
-  });
+  return replayReturn(found, { slides: new SlideSource(journal, history), eventLog, nameOf });
 }
 
 function wonElections(session: Session): readonly WonElection[] {

@@ -45,7 +45,7 @@ export class PastObserver<Status extends ConnectionStatus> {
 
   /** Returns the observer as it was at `at`. Don't keep it: the next call may change it. */
   at(at: Instant): Observer<Status> {
-    const segment = this.#segmentAt(at);
+    const segment = segmentAt(this.#journal, at);
     if (this.#reading?.segment !== segment || at < this.#at) {
       const reader = new SegmentReader(segment);
       const observer = segment.observer.copy();
@@ -85,13 +85,15 @@ export class PastObserver<Status extends ConnectionStatus> {
 
     return cluster;
   }
+}
 
-  /** The last segment that begins at the instant or before; else the first. */
-  #segmentAt(at: Instant): JournalSegment<Status> {
-    const { segments } = this.#journal;
-    const after = firstIndexWhere(1, segments.length, (i) => (segments[i]?.at ?? 0) > at);
-    return segments[after - 1] as JournalSegment<Status>;
-  }
+/** The last segment that begins at the instant or before; else the first. */
+export function segmentAt<Status extends ConnectionStatus>(
+  { segments }: ObserverJournal<Status>,
+  at: Instant,
+): JournalSegment<Status> {
+  const after = firstIndexWhere(1, segments.length, (i) => (segments[i]?.at ?? 0) > at);
+  return segments[after - 1] as JournalSegment<Status>;
 }
 
 /** When the segment first has a node; its end if it never does. */
@@ -109,7 +111,7 @@ function findFirstNode<Status extends ConnectionStatus>(segment: JournalSegment<
   return at;
 }
 
-function replay<Status extends ConnectionStatus>(
+export function replay<Status extends ConnectionStatus>(
   entry: JournalEntry<Status>,
   observer: Observer<Status>,
 ): void {

@@ -55,6 +55,20 @@ export interface MemberMoment extends LogMoment {
   readonly member: string;
 }
 
+/** A member's role in a term. */
+export interface Standing {
+  readonly role: "leader" | "candidate" | "follower";
+  readonly term: number;
+}
+
+/** What a report or a message shows: the member has reached this term, and its log this index. */
+export interface Evidence extends MemberMoment {
+  readonly term: number;
+  readonly lastIndex: number;
+  /** Set for a message. A leader sends calls, and a follower accepts them. */
+  readonly role?: "leader" | "follower";
+}
+
 /** A leader's call to `member`, with the entries `first` to `last`. A heartbeat has none. */
 export interface LogCall extends MemberMoment {
   readonly leader: string;
@@ -109,6 +123,11 @@ export interface WriteFacts extends EntryId {
   /** When each of the other members learnt that the entry was committed. */
   readonly learnt: readonly MemberStep[];
   readonly applied: readonly MemberMoment[];
+  /** When each member's log first showed these, be it by a report or by a reply. */
+  readonly firstSeen: ReadonlyMap<
+    string,
+    Readonly<Partial<Record<"stored" | "committed" | "overwritten", LogMoment>>>
+  >;
   /** Set if the write was lost, because `member` committed the conflicting entry `to`. */
   readonly lost: (MemberMoment & { readonly to: EntryId }) | undefined;
   /** The first member to refuse the entry's leader because of a newer term. */
@@ -194,6 +213,10 @@ export interface ReplicatedLogHistory {
   viewAt(at?: Instant): LogView;
   /** The logs after that instant or message, even while bars are shown. */
   logsAt(moment: Instant | LogMoment): ReplicatedLogs;
+  /** The moment after all the messages up to this instant. */
+  momentAt(at: Instant): LogMoment;
+  /** What the reports and messages after `from`, and up to `to`, show of their members. */
+  evidenceBetween(from: Instant, to: Instant): readonly Evidence[];
   /** All that is known of the entry, also after the playhead. */
   write(entry: EntryId): WriteFacts | undefined;
   lastLostWrite(at?: Instant): SettledWrites | undefined;

@@ -9,6 +9,7 @@ import type { ConnectionStatus } from "../../../stream/observer/index.ts";
 import { habitsOf } from "../../../../../viewer/core/protocol/index.ts";
 import type {
   EntryId,
+  Evidence,
   ReplicatedLogHistory,
   LogMoment,
   LogView,
@@ -18,6 +19,7 @@ import type {
   WriteFacts,
 } from "../../../stream/replicated-log/index.ts";
 import { PastObserver } from "../../playhead/index.ts";
+import { evidenceBetween } from "./evidence.ts";
 import { LostWrites } from "./lost-writes.ts";
 import { ReplicationProgress, SAMPLE_MS, TREND_MS } from "./progress.ts";
 import { TapeReader, factsUntil } from "./tape-reader.ts";
@@ -72,12 +74,17 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
   }
 
   logsAt(moment: Instant | LogMoment): ReplicatedLogs {
-    const [at, count] =
-      typeof moment === "number"
-        ? [moment, factsUntil(this.#journal.logTape, moment)]
-        : [moment.at, moment.order + 1];
-    const logs = this.#readerAt(count)?.logs.logs(at);
+    const { at, order } = typeof moment === "number" ? this.momentAt(moment) : moment;
+    const logs = this.#readerAt(order + 1)?.logs.logs(at);
     return logs === undefined ? NO_LOGS : { ...logs, unwatched: this.#journal.logTape.unwatched };
+  }
+
+  momentAt(at: Instant): LogMoment {
+    return { at, ts: undefined, order: factsUntil(this.#journal.logTape, at) - 1 };
+  }
+
+  evidenceBetween(from: Instant, to: Instant): readonly Evidence[] {
+    return evidenceBetween(this.#journal.logTape, from, to);
   }
 
   lastLostWrite(at = this.#now): SettledWrites | undefined {

@@ -25,6 +25,8 @@ type Single =
   | "lost"
   | "refused";
 
+type Change = "stored" | "committed" | "overwritten";
+
 export class WriteWatch {
   readonly #entry: EntryId;
   readonly #logs: RebuiltLogs;
@@ -36,6 +38,7 @@ export class WriteWatch {
   readonly #overwritten = new Map<string, WriteFacts["overwritten"][number]>();
   /** The term that each member was in when its copy was removed. */
   readonly #overwrittenIn = new Map<string, number>();
+  readonly #firstSeen = new Map<string, Partial<Record<Change, MemberMoment>>>();
   readonly #calls = new WeakMap<CallFact, LogCall>();
   readonly #requests = new WriteRequests();
   /** When the leader of each later term was first seen, by term. */
@@ -78,6 +81,7 @@ export class WriteWatch {
       committed,
       learnt: inOrder(this.#learnt),
       applied: inOrder(this.#applied),
+      firstSeen: new Map(this.#firstSeen),
       lost,
       refused,
       overwritten: inOrder(this.#overwritten),
@@ -127,6 +131,7 @@ export class WriteWatch {
     if (Math.max(member.withdrewTo ?? Infinity, member.lastIndex ?? 0) < this.#entry.index) {
       this.#stored.delete(moment.member);
       this.#learnt.delete(moment.member);
+      this.#firstSeen.delete(moment.member);
     }
 
     this.#noteCopy(member, moment);
@@ -135,6 +140,7 @@ export class WriteWatch {
     this.#noteVoters(fact.at);
     this.#noteFate(fact.type === "call" ? fact.term : member.term, moment);
     this.#noteCommit(member, moment);
+    this.#noteFirst(member, moment);
     if (fact.type === "reply") this.#onReply(fact, moment);
   }
 
@@ -312,6 +318,15 @@ export class WriteWatch {
     if ((report?.raft.lastApplied ?? 0) >= index && !this.#applied.has(member)) {
       this.#applied.set(member, moment);
     }
+  }
+
+  #noteFirst({ commitIndex = 0 }: RebuiltMember, moment: MemberMoment): void {
+    const { member } = moment;
+    if (!this.#stored.has(member)) return;
+
+    const first = entryOf(this.#firstSeen, member, () => ({ stored: moment }));
+    if (this.#seen.committed && commitIndex >= this.#entry.index) first.committed ??= moment;
+    if (this.#overwritten.has(member)) first.overwritten ??= moment;
   }
 
   #isInLogOf(term: number): boolean {

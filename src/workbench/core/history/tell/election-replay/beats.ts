@@ -22,14 +22,14 @@ export interface Beat {
 /** Makes a beat that has the time and words of `first`, and the picture of `last`. */
 export function beatOf(first: Single, last: Single, own: Partial<ReplayStep>): Beat {
   const { waited: _, refusals: _refusals, ...step } = first.step;
-  const { cluster, tallies, at: picturedAt } = last.step;
+  const { cluster, tallies, at: picturedAt, shownUntil = picturedAt } = last.step;
   // Clocks differ, so a member's step may seem to come before the election's first.
   const offset = Math.max(0, step.offset);
 
   return {
     first: first.index,
     last: last.index,
-    step: { ...step, offset, cluster, tallies, picturedAt, requests: [], ...own },
+    step: { ...step, offset, cluster, tallies, picturedAt, shownUntil, requests: [], ...own },
   };
 }
 

@@ -21,7 +21,7 @@
  * is a candidate", "b asks c", "c votes yes", "b leads". The candidacy has moved before its
  * request, and the vote before the win that needed it.
  */
-import { type Instant, countOf } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, countOf, instant } from "../../../../../viewer/core/base/index.ts";
 import { type Cluster, countVoters } from "../../../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
 import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
@@ -144,7 +144,11 @@ function createSteps(
   for (const draft of drafts) {
     context.state.apply(draft);
     if (draft === shown[steps.length]) {
-      const step = makeStep(draft);
+      const made = makeStep(draft);
+      const step = {
+        ...made,
+        shownUntil: instant(Math.max(made.at, steps.at(-1)?.shownUntil ?? 0)),
+      };
       if (!isAside(draft)) singles.push({ draft, step, index: steps.length });
       steps.push(step);
     }
@@ -216,10 +220,10 @@ function createCause(
 }
 
 /** The records begin some seconds early, which may be in the middle of the previous election. */
-function clusterAt(instant: number, { cluster, records }: ElectionState): Cluster {
+function clusterAt(until: number, { cluster, records }: ElectionState): Cluster {
   const nodes = new Map(cluster.nodes);
   for (const { node, after, at } of records.changes) {
-    if (after !== undefined && at < instant) nodes.set(node, after);
+    if (after !== undefined && at < until) nodes.set(node, after);
   }
   return { ...cluster, nodes, counts: countVoters(nodes.values()) };
 }

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { watchLog } from "../../../../../../tests/support/app/watched-log.ts";
 import { instant } from "../../../../../viewer/core/base/index.ts";
 import type { Message, RaftFacts } from "../../../../../viewer/core/protocol/index.ts";
+import { SlideSource } from "../slide/index.ts";
 import { replayWrite } from "./replay-write.ts";
 import type { WonElection } from "./write-elections.ts";
 
@@ -46,7 +47,8 @@ function write(others: Record<string, string>, accepting: readonly string[]) {
 
   const replay = (index = 2) => {
     const { cluster } = inbox.journal.observer;
-    const source = { history, eventLog, cluster, elections, nameOf: String };
+    const slides = new SlideSource(inbox.journal, history);
+    const source = { slides, eventLog, cluster, elections, nameOf: String };
     return replayWrite({ index, term: 1 }, source);
   };
 

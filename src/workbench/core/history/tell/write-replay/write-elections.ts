@@ -1,7 +1,8 @@
 /** Puts the elections that decide an entry's fate between the steps of its write. */
 import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
 import type { WriteFacts } from "../../../stream/replicated-log/index.ts";
-import { type WriteDraft, copiesOf, initialCopies, latest } from "./write-steps.ts";
+import { latest } from "../slide/index.ts";
+import { type WriteDraft, copiesOf, initialCopies } from "./write-steps.ts";
 
 export interface WonElection {
   readonly winner: string;

@@ -7,6 +7,7 @@ import type {
 } from "../../../stream/replicated-log/index.ts";
 import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
 import type { WriteView } from "../election-replay/index.ts";
+import { latest } from "../slide/index.ts";
 
 export interface WriteDraft {
   readonly phase: WriteView["phase"];
@@ -129,10 +130,6 @@ function untilOverwritten(facts: WriteFacts): WriteDraft[] {
 
   const moment = steps.at(-1)?.moment ?? start;
   return moment ? [...steps, { phase: "open", moment, acts: [] }] : steps;
-}
-
-export function latest(first: LogMoment, ...others: readonly (LogMoment | undefined)[]): LogMoment {
-  return others.reduce<LogMoment>((a, b) => (b && b.order > a.order ? b : a), first);
 }
 
 function stepOf(

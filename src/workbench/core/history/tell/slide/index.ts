@@ -1,0 +1,11 @@
+export {
+  type ConsistentCut,
+  type Position,
+  earliest,
+  justBefore,
+  latest,
+} from "./consistent-cut.ts";
+export { isAway } from "./drawn-member.ts";
+export { cutOfElectionStep, instantOfStep } from "./election-cut.ts";
+export { type Slide, slideAt } from "./slide.ts";
+export { SlideSource } from "./slide-source.ts";
