@@ -28,17 +28,20 @@ export function withClientReports(
   return { ...node, raft: { ...raft, ...applied }, requests };
 }
 
-/** The member's newest report that has applied nothing beyond its drawn commit index. */
+/**
+ * The member's newest report that has applied nothing beyond its drawn commit index. What it had
+ * applied before a restart may be gone.
+ */
 function findApplied(
-  { node: { uuid }, log, soon, position }: DrawnMember,
+  { node: { uuid, isInactive }, log, soon, position }: DrawnMember,
   { clusters }: SlideSource,
 ): RaftFacts | undefined {
-  const raft = clusters
-    .findLast(
-      position.at,
-      ({ nodes }) => (nodes.get(uuid)?.raft?.lastApplied ?? 0) <= (log?.commitIndex ?? Infinity),
-    )
-    ?.nodes.get(uuid)?.raft;
+  const fits = (node: ClusterNode | undefined): boolean =>
+    node?.isInactive === true || (node?.raft?.lastApplied ?? 0) <= (log?.commitIndex ?? Infinity);
+  const found = clusters
+    .findLast(position.at, ({ nodes }) => fits(nodes.get(uuid)))
+    ?.nodes.get(uuid);
+  const raft = found?.isInactive === isInactive ? found.raft : undefined;
 
   // A source may have to ask for the value, which then follows its index by a moment.
   const applied = raft?.lastApplied;
@@ -63,7 +66,8 @@ function isHeld({ index = 0, term = 0 }: ClientRequest, { members }: ReplicatedL
 function asDrawn(request: ClientRequest, logs: ReplicatedLogs, mark: number): ClientRequest {
   const { answer, outcome, ...asked } = request;
   const { kind, index, term } = asked;
-  if (kind !== "write" || index === undefined || logs.members.size === 0) return request;
+  if (kind !== "write" || index === undefined || term === undefined || logs.members.size === 0)
+    return request;
 
   const winner = termInRuns(logs.committed, index);
   const isEarly = answer === "ok" && (winner !== term || mark < index);
@@ -71,6 +75,9 @@ function asDrawn(request: ClientRequest, logs: ReplicatedLogs, mark: number): Cl
   const isOpen = outcome === undefined || outcome === "uncommitted";
 
   if (winner === term) return { ...asked, ...told, outcome: isOpen ? "committed" : outcome };
-  if (isHeld(request, logs)) return { ...asked, ...told, outcome: "uncommitted" };
+  const end = logs.committed.at(-1);
+  const isUndecided = end !== undefined && end.last < index && end.term <= term;
+  if (isHeld(request, logs) || (isUndecided && outcome === "lost"))
+    return { ...asked, ...told, outcome: "uncommitted" };
   return winner !== undefined && isOpen ? { ...request, outcome: "lost" } : request;
 }

@@ -16,6 +16,8 @@ export interface Told {
   readonly informed: ReadonlySet<string>;
   /** The members to which it is on its way. */
   readonly awaiting: ReadonlySet<string>;
+  /** The newest leader that has it. */
+  readonly leader: string | undefined;
 }
 
 export function cutOfWrite(facts: WriteFacts, told: Told, moment: LogMoment): ConsistentCut {
@@ -24,6 +26,13 @@ export function cutOfWrite(facts: WriteFacts, told: Told, moment: LogMoment): Co
     (member) => [member, positionOf(member, facts, told, moment)] as const,
   );
   return { moment, positions: new Map(positions) };
+}
+
+/** Holds the entry's leader before the refusal that deposes it, which the next step tells. */
+export function beforeRefusal(cut: ConsistentCut, { leader, refused }: WriteFacts): ConsistentCut {
+  if (leader === undefined || refused === undefined) return cut;
+  const position = earliest(cut.positions.get(leader) ?? cut.moment, justBefore(refused));
+  return { ...cut, positions: new Map(cut.positions).set(leader, position) };
 }
 
 function positionOf(member: string, facts: WriteFacts, told: Told, moment: LogMoment): Position {

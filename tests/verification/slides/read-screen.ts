@@ -1,0 +1,112 @@
+/** Reads slides from the composed scene, the log's cells and the clients' requests. */
+import { requestsOf } from "../../../src/viewer/core/clients/index.ts";
+import type { StepArrow } from "../../../src/viewer/core/picture/arrows/index.ts";
+import { createLayout } from "../../../src/viewer/core/picture/layout/index.ts";
+import {
+  INITIAL_CAMERA,
+  createSceneComposer,
+  layOut,
+} from "../../../src/viewer/core/picture/scene/index.ts";
+import { NODE_STATUSES } from "../../../src/viewer/core/picture/theme/index.ts";
+import { momentOf } from "../../../src/workbench/app/graph/moment.ts";
+import { logInView } from "../../../src/workbench/app/replicated-log/log-in-view.ts";
+import type { SlowMotion } from "../../../src/workbench/app/store/index.ts";
+import { reportsInView } from "../../../src/workbench/app/store/slide-in-view.ts";
+import { memberNames } from "../../../src/workbench/app/ui/session-history.ts";
+import type { Replay } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
+import {
+  type Question,
+  findQuestions,
+  wordQuestion,
+} from "../../../src/workbench/core/history/tell/questions/index.ts";
+import type { fakePage } from "../../support/app/fake-session.ts";
+import type { Arrow, Member, Row, Slide } from "./screen.ts";
+
+export type Page = ReturnType<typeof fakePage>;
+
+function slideOf(page: Page, slowMotion: SlowMotion, asked?: Question): Slide {
+  const state = { ...page.store.getState(), slowMotion };
+  const nameOf = memberNames(page.live, state.cluster);
+  const step = slowMotion.replay.steps[slowMotion.step]!;
+  const moment = momentOf(state);
+  const layout = createLayout();
+  layOut(layout, moment);
+
+  const { scene } = createSceneComposer(page.eventLog)({
+    ...moment,
+    layout,
+    camera: INITIAL_CAMERA,
+    size: { width: 1_280, height: 720 },
+    theme: "light",
+    selected: undefined,
+    hovered: undefined,
+    hiddenKinds: new Set(),
+    reducedMotion: true,
+    isPaused: true,
+  });
+
+  const log = logInView(state);
+  const rows = log?.type === "cells" ? log.rows : [];
+  const members = layout.uuids.map((uuid, i): Member => {
+    const row = rows.find((each) => each.uuid === uuid);
+    const ring = scene.rings.get(i);
+    const role = NODE_STATUSES[scene.nodes.status[i]!]!;
+    return {
+      name: nameOf(uuid),
+      role,
+      term: scene.labels.find(({ node }) => node === i)?.term,
+      value: scene.values.get(i)?.text?.replace(/^x? ?= ?/, "x = "),
+      ring: ring && { ...ring.votes, voters: ring.votes.voters, isOfEntry: ring.isOfEntry },
+      cells: (row?.cells ?? []).map(({ first, last, state: look, term, name, ...cell }) => {
+        const hasMark = cell.isCommitIndex === true;
+        return { first, last, state: look, term, origin: cell.entry?.term, name, hasMark };
+      }),
+      isUnsure: row?.isStale !== false && role !== "inactive",
+    };
+  });
+
+  const arrows = (scene.arrows as readonly StepArrow[]).map(({ message, state: look }): Arrow => {
+    const { source, target, text, details, isReply, record } = message;
+    const [from, to] = [nameOf(source), nameOf(target)];
+    return { from, to, label: text ?? details, isReply, isLost: look === "lost", record };
+  });
+
+  const table = requestsOf(reportsInView(state)).map(({ request }): Row => {
+    const { id, kind, value, index, term, answer, outcome } = request;
+    return {
+      id,
+      kind,
+      isRetry: request.retryOf !== undefined,
+      value,
+      index,
+      term,
+      told: answer,
+      happened: outcome,
+    };
+  });
+
+  const sentence = asked
+    ? wordQuestion(asked, slowMotion.replay, nameOf).asked
+    : `${step.headline} ${step.explanation}`.trim();
+
+  return {
+    sentence,
+    members: members.toSorted((a, b) => a.name.localeCompare(b.name)),
+    arrows,
+    table,
+    followed: log?.type === "cells" && log.followed !== undefined ? step.write?.entry : undefined,
+    question: asked && { ...asked, who: "member" in asked ? nameOf(asked.member) : undefined },
+  };
+}
+
+/** The slides of a replay, with each question that the clicker may put between them. */
+export function slidesOf(page: Page, replay: Replay): readonly Slide[] {
+  const questions = findQuestions(replay);
+  return replay.steps.flatMap((_, step) => {
+    const plain = { replay, step, isPlaying: false };
+    const asked = questions
+      .filter(({ over }) => over === step)
+      .map((each) => slideOf(page, { ...plain, prompt: { isQuestion: true, replay } }, each));
+    return [slideOf(page, plain), ...asked];
+  });
+}
