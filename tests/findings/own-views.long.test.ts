@@ -50,11 +50,16 @@ it.each([
   ["request-taken-for-answer", 3],
   ["request-taken-for-reply", 3],
   ["sparse-calls-invent-silence", 0],
-  ["unanswered-heartbeats", 3],
 ])("the written stream %s exits with %i", (name, code) => {
   const verdict = verdictOn(name);
   expect([verdict.code, verdict.answer.problems.length > 0]).toEqual([code, code === 4]);
   expect(verdict.isCalm).toBe(code !== 4);
+});
+
+it("doubts the members that get only heartbeats and never answer, while another does", () => {
+  const { code, answer, sentence } = verdictOn("unanswered-heartbeats");
+  expect([code, answer.problems]).toEqual([3, []]);
+  expect(sentence).toContain("no answer is heard from node-3, node-4 or node-5");
 });
 
 /** The verdicts on a, which leads b and c. `round` gives each second's events, as “a>b kind”. */
