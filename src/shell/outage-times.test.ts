@@ -135,6 +135,31 @@ describe("an outage begins with the report", () => {
   });
 });
 
+describe("a leader that is reported as down only with the next win", () => {
+  function lostAfter(heartbeats: number, silenceMs = 9_000): Script {
+    const lastAt = heartbeats * 1_000 - 600;
+    return plainStream()
+      .leads("ash", 400, lastAt + 1, ALL, [1_000])
+      .says(lastAt + silenceMs, "ash", "inactive")
+      .wins(lastAt + silenceMs + 40, "birch");
+  }
+
+  it.each([1, 2, 3])("gets a bound, if its %i heartbeats are too few for a date", (heartbeats) => {
+    expect(titleOf(lostAfter(heartbeats))).toBe("No leader for 40 ms or longer");
+  });
+
+  it.each([
+    [3, 9_000, " after ash went down"],
+    [8, 9_000, " after ash went down"],
+    [8, 500, ", 40 ms after ash went down"],
+  ])("after %i heartbeats and %i ms of silence, is followed%s", (heartbeats, silenceMs, cause) => {
+    const { eventLog } = lostAfter(heartbeats, silenceMs).page();
+    expect(eventLog.noteAt(eventLog.next - 1)).toMatchObject({
+      sentence: toldWin("birch", { shownBy: "change" }) + cause,
+    });
+  });
+});
+
 describe("an outage goes on through a pause", () => {
   const lost = (habits?: Habits) => calmStream(habits).says(30_000, "ash", "inactive", 1);
 

@@ -69,8 +69,8 @@ export function hasFallenQuiet(node: ClusterNode, evidence: Evidence): boolean {
   const { at } = evidence;
   const calls = datingCallsOf(node, evidence);
   if (calls === undefined) return false;
-  if (findLastCall(node, evidence) !== undefined) return true;
-  if (!mayOnlyRest(node, evidence)) return calls.areRegular;
+  // Heartbeats that are too few to date a silence still show that there is one.
+  if (findLastCall(node, evidence) !== undefined || !mayOnlyRest(node, evidence)) return true;
 
   const { ms, until } = calls.lastPause;
   return at - until <= LATE_REPORT_MS && ms >= silenceLimit(calls.earlierPauseMs);

@@ -44,7 +44,8 @@ interface Loss {
   readonly uuid: string;
   readonly name: string;
   readonly how: string;
-  readonly at: Instant;
+  /** Undefined if the source may have noticed it late. */
+  readonly at: Instant | undefined;
 }
 
 export function createNarrator(): Narrator {
@@ -59,9 +60,7 @@ export function createNarrator(): Narrator {
     if (loss === undefined) return "";
     const { uuid, name, how } = loss;
     const loser = uuid === node.uuid ? "it" : name;
-    // Give no duration: the source notices a silent leader late, so the time of the loss is
-    // unknown.
-    if (how === NO_ANSWER) return ` after ${loser} ${how}`;
+    if (loss.at === undefined) return ` after ${loser} ${how}`;
     return `, ${formatDuration(since(loss.at, at))} after ${loser} ${how}`;
   };
 
@@ -69,11 +68,16 @@ export function createNarrator(): Narrator {
    * Tracks who leads, and how the last leader was lost. Losing one of two leaders doesn't count,
    * because the reports of the old and the new leader arrive in either order.
    */
-  const trackLeaders = ({ at, before, after }: ClusterChange): void => {
+  const trackLeaders = ({ at, before, after, lastCallAt = at }: ClusterChange): void => {
     if (after !== undefined && leading.has(after.uuid) && isLeading(after)) return;
     if (before !== undefined && leading.delete(before.uuid) && leading.size === 0) {
       const how = lossOf(after);
-      loss = how === undefined ? undefined : { uuid: before.uuid, name: nameOf(before), how, at };
+      const isLate = how === NO_ANSWER || lastCallAt < at || after?.isFirstSight;
+      const lostAt = isLate ? undefined : at;
+      loss =
+        how === undefined
+          ? undefined
+          : { uuid: before.uuid, name: nameOf(before), how, at: lostAt };
     }
     if (after !== undefined && isLeading(after)) {
       leading.add(after.uuid);
