@@ -1,7 +1,12 @@
 /** For tests: scripts what an exporter sends that uses nothing beyond the specification. */
 import { instant } from "../../src/viewer/core/base/index.ts";
 import { type Message, type Origin, encode } from "../../src/viewer/core/protocol/index.ts";
-import type { RecordingEntry } from "../../src/workbench/core/stream/recording/index.ts";
+import {
+  LINE,
+  type RecordingEntry,
+  createLineWriter,
+  headerLine,
+} from "../../src/workbench/core/stream/recording/index.ts";
 import { shownIn } from "./app/exporter-runs.ts";
 import { fakePage } from "./app/fake-session.ts";
 import { verdictAt } from "./verdicts.ts";
@@ -36,6 +41,11 @@ export function plainStream(habits: Habits = {}, firstLeaders = ["ash"]) {
   const script = {
     adds(at: number, message: Message) {
       entries.push({ type: "frame", at: instant(at), text: encode(message) });
+      return script;
+    },
+    /** Adds a frame as an exporter has written it, which decoding may change. */
+    writes(at: number, frame: object) {
+      entries.push({ type: "frame", at: instant(at), text: JSON.stringify(frame) });
       return script;
     },
     lists(at: number, leaders: readonly string[], members = ALL, origin?: Origin) {
@@ -79,6 +89,11 @@ export function plainStream(habits: Habits = {}, firstLeaders = ["ash"]) {
       return script;
     },
 
+    recording() {
+      const write = createLineWriter("input");
+      const lines = sorted().map(({ type, at, text }) => write(at, LINE[type], text));
+      return headerLine({}) + lines.join("");
+    },
     status: (from = 0) => verdictAt(sorted().filter(({ at }) => at >= from))!,
     page() {
       const page = fakePage(undefined, 65_536);
