@@ -48,6 +48,21 @@ test.each([
 });
 
 test.each([
+  ["abc", []],
+  ["ab", ["the number of voters is wrong"]],
+])("judges a winner's voters %s, if c has left since the win", (all, faults) => {
+  const moments = [
+    ...TRUTH.moments,
+    { at: 9_000, voterCounts: new Map([["a", 2]]) } as unknown as TrueMoment,
+  ];
+  const events = [...TRUTH.events, { type: "won", at: 5_000, member: "a", term: 2 } as const];
+  const ballots = all.split("").map((voter) => ({ voter }));
+  const tally = { candidate: "a", term: 2, ballots, granted: 2, text: "", fraction: "" };
+  const reading = { tally, isPreVote: false, now: 9_000 };
+  expect([...faultsOfTally(reading, { ...TRUTH, moments, events }, 1_000)]).toEqual(faults);
+});
+
+test.each([
   ["a", 2, []],
   ["ac", 2, ["c never granted"]],
   ["a", 3, ["it never stood"]],

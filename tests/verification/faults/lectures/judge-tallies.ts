@@ -70,7 +70,13 @@ export function* faultsOfTally(
   if (fraction === undefined) return;
   const counted = cast.filter(({ isCounted, at }) => isCounted && at < now - delayMs);
   if (granted < 1 + new Set(counted.map(({ voter }) => voter)).size) yield "a vote is missing";
-  const recent = moments.filter(({ at }) => Math.abs(at - now) <= delayMs);
+
+  // A winner's ring shows its election, whoever has joined or left since.
+  const won = events.find(
+    (each) => each.type === "won" && each.member === candidate && each.term === term,
+  );
+  const countedAt = Math.min(now, won?.at ?? now);
+  const recent = moments.filter(({ at }) => Math.abs(at - countedAt) <= delayMs);
   if (recent.every(({ voterCounts }) => voterCounts?.get(candidate) !== ballots.length)) {
     yield "the number of voters is wrong";
   }
