@@ -67,6 +67,12 @@ export function figuresOf(lectures: readonly JudgedLecture[]): readonly Figure[]
       aim: atLeast(94),
     },
     {
+      what: "all: readings of an inferred split with wrong sides",
+      part: sumOf(all.map(({ inferredSplits }) => inferredSplits?.wrong ?? 0)),
+      whole: sumOf(all.map(({ inferredSplits }) => inferredSplits?.drawn ?? 0)),
+      aim: NONE,
+    },
+    {
       what: "all: faults that are told",
       part: sumOf(all.map(({ coverage }) => coverage.told)),
       whole: sumOf(all.map(({ coverage }) => coverage.staged)),

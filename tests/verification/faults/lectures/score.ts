@@ -67,6 +67,8 @@ export interface LectureScore {
   readonly coverage: { readonly staged: number; readonly told: number };
   /** How many splits the viewers watched for over 7 s, and how many of them their cards tell. */
   readonly splits: { readonly watched: number; readonly told: number };
+  /** In how many readings the viewers' graphs had an inferred split, and in how many a false one. */
+  readonly inferredSplits?: { readonly drawn: number; readonly wrong: number };
 }
 
 const VISIBLE_MS = 7_000;
@@ -88,6 +90,10 @@ export function scoreLecture(lecture: PlayedLecture): LectureScore {
     splits: {
       watched: sumOf(scores.map(({ splits }) => splits.watched)),
       told: sumOf(scores.map(({ splits }) => splits.told)),
+    },
+    inferredSplits: {
+      drawn: sumOf(scores.map(({ inferredSplits }) => inferredSplits?.drawn ?? 0)),
+      wrong: sumOf(scores.map(({ inferredSplits }) => inferredSplits?.wrong ?? 0)),
     },
     faults: countFaults(lecture.truth.faults),
   };
@@ -123,6 +129,7 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
       page.show(readAt);
       tallies.read(page.page.store.getState(), readAt, lecture);
       pictures.noteLiveCut(readAt);
+      pictures.countInferredSplit(readAt);
       for (const text of writeFaults(page, readAt, lecture)) add("wrong", text);
     }
 
@@ -198,6 +205,7 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
     tallies: tallies.seen.size,
     coverage,
     splits: countSplits(claims, viewer.from, atEnd),
+    inferredSplits: pictures.inferredSplits,
   };
 }
 
