@@ -84,7 +84,8 @@ function handInsOfMail({ sender, stranger, lines }: Mail): readonly HandIn[] {
   const line = runs.length > 0 ? { ...whole, links: runs } : whole;
   if (stranger === undefined) return handInsOf(line, nameOf(sender));
 
-  const [own, other] = [nameOf(sender), nameOf(stranger)];
+  const own = nameOf(sender);
+  const other = nameOf(stranger);
   const doubt = `${own} sent it, below lines that name ${other}. Check whose it is.`;
   return handInsOf(line, `${own} or ${other}`).map((handIn) => ({ ...handIn, doubt }));
 }
