@@ -11,7 +11,7 @@ export const LOG_WITH_SECRETS =
 01.206Z [INFO]  agent.server.raft: election won: term=2 tally=2
 01.206Z [INFO]  agent.server.raft: entering leader state: leader="Node at 127.0.0.1:8300 [Leader]"
 20.000Z [INFO]  agent: started with -encrypt=FAKE-gossip
-30.100Z [WARN]  agent: Check is now critical: check=db output="curl root:FAKE-curl@db.example/health"
+30.100Z [WARN]  agent: Check is now critical: check=db output="curl root:FAKE-curl@db.example"
 30.200Z [ERROR] agent: watch handler failed: env="dbpw=FAKE-dbpass ROOT_ID=FAKE-root"
 30.300Z [ERROR] agent.http: Request error: method=PUT url=/v1/kv/app error="bad value <password>FAKE-xml</password>"
 30.400Z [ERROR] agent: Failed to reload config: error="At 3:1: tokens { agent = \\"FAKE-hcl\\" }"

@@ -78,8 +78,10 @@ const ADDRESSES = [
   ),
   // Either of them, in a URL that was shortened after its first `@`.
   /((?<!ssh):\/\/(?:[\w.-]{0,128}:)?)[\w.~%+!$*-]{1,2000}(?=@(?:\u2026|\.{3}))/g,
-  // `user:password@host:port`. The port is required, to spare Erlang nodes and mail addresses.
+  // `user:password@host:port`. The port tells it from Erlang nodes and mail addresses.
   /((?<![\w.:/@-])[\w.-]{1,64}:)(?!\\*\/|\d{1,5}[,;/])[^\s:",]{3,128}(?=@(?:[\w.-]{1,253}|\[[\da-f:]{2,45}\]):\d{2,5}\b)/g,
+  // A database's address: `user:password@host/name`, or with `tcp(…)` as the host.
+  /((?<![\w.:/@-])[\w.-]{1,64}:)[^\s:"/,]{3,128}(?=@[\w.-]{0,253}\/\w)/g,
   /(\w:)[^\s:"/]{1,128}(?=@(?:tcp|unix)\()/g,
 ];
 /** Patterns for secrets that need no name to be recognised. The first group of each is kept. */
@@ -102,7 +104,7 @@ const ANY_FORM = new RegExp(FORMS.map(({ source }) => source).join("|"));
 /** A quick filter for `mayHoldSecret`: words that stand near a secret, even in escaped JSON. */
 const HINT = new RegExp(
   "pass|pwd|token|secret|encrypt|cred|cookie|jwt|auth|bearer|sig|key|eyJ|k10|amqp_|curl|" +
-    String.raw`[-_]user| -u |etcd\.io\/\w{16}|\/acl\/|hv[sbr]\.|@(?:tcp|unix|\[|[\w.-]{1,253}:\d)`,
+    String.raw`[-_]user| -u |etcd\.io\/\w{16}|\/acl\/|hv[sbr]\.|@(?:tcp|unix|\[|[\w.-]{0,253}(?::\d|\/\w))`,
   "i",
 );
 const USER_IN_URL = /:\\{0,8}\/\\{0,8}\/[^\s"/:@]*(?:@|:(?!\d{1,5}[\s/,;"\\]))/;
