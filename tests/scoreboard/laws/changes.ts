@@ -1,5 +1,6 @@
 /** The change that each law of logs makes to an input. None of them changes what happened. */
 import type { TimedLine } from "../../support/server/true-outages.ts";
+import type { Mark } from "../marks.ts";
 
 /** Gives a seeded whole number below `count`. */
 export type Draw = (count: number) => number;
@@ -9,6 +10,8 @@ export interface Changed {
   readonly what: string;
   /** When the stretch begins that was cut out, if any. */
   readonly gapFrom?: number;
+  /** The only questions that the law judges, if not all. */
+  readonly questions?: readonly Mark[0][];
 }
 
 /** Undefined if there is nothing to change. Lines are in the order of time. */
@@ -16,6 +19,9 @@ type Change = (lines: readonly TimedLine[], draw: Draw) => Changed | undefined;
 
 const OWN_HOST =
   /(Node at |route connections on |Peer address: |listen-peer-urls":\["https?:\/\/)[\w.-]+(:\d+)/;
+
+/** Without these lines of hashicorp/raft, only a vote count or a step-down tells who leads. */
+const NEW_ROLE = /entering \w+ state|cluster leadership (?:acquired|lost)/i;
 
 /** They have Raft's words, errors and farewells, and one has an unknown form of time. */
 const OTHER_PROGRAMS: readonly ((time: string) => string)[] = [
@@ -58,6 +64,17 @@ export const CHANGES: Readonly<Record<string, Change>> = {
     const missing = oneOf(filesIn(lines), draw);
     const kept = lines.filter(({ file }) => file !== missing);
     return kept.length === 0 ? undefined : { lines: kept, what: `${missing} is left out` };
+  },
+  "no-roles"(lines, draw) {
+    const files = draw(2) === 0 ? filesIn(lines) : [oneOf(filesIn(lines), draw)];
+    const kept = lines.filter(({ file, text }) => !NEW_ROLE.test(text) || !files.includes(file));
+    if (kept.length === lines.length) return undefined;
+
+    return {
+      lines: kept,
+      questions: ["leader", "state"],
+      what: `the lines with a new role are cut from ${files.join(", ")}`,
+    };
   },
   "other-program"(lines, draw) {
     const write = oneOf(OTHER_PROGRAMS, draw);

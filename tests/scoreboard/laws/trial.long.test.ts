@@ -35,6 +35,7 @@ test.each([
     "faults-etcd-follower-cut-off/9/tails",
   ],
   ["a quiet deposed leader may follow", "missing-file", "stories-vault/7/tails"],
+  ["a vote count is a win", "no-roles", "stories-vault/5/all"],
   ["a lost route bounds a reign", "other-program", "nats-2.15.1/5/all"],
   ["foreign lines cover no gap", "other-program", "nats-2.15.1/5/tails"],
   ["foreign lines refute no long campaign", "other-program", "pfsd-master/6/all"],

@@ -27,7 +27,9 @@ export async function runTrial(
 ): Promise<Outcome | undefined> {
   const changed = CHANGES[law]!(cut.lines, drawFor(trial));
   if (changed === undefined) return undefined;
-  const added = await addedClaims(build, cut, changed.lines);
+
+  const claims = await addedClaims(build, cut, changed.lines);
+  const added = claims.filter(([question]) => changed.questions?.includes(question) ?? true);
   return { changed, added, excused: added.filter((mark) => isExcused(mark, cut, changed)) };
 }
 
