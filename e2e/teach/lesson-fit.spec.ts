@@ -81,6 +81,22 @@ test("a frame of 390x400 shows the picture, the text and the button", async ({ p
   expect(await misfits(page)).toEqual([]);
 });
 
+test("a frame keeps the projector view's large type", async ({ page, server }) => {
+  await page.setViewportSize({ width: 960, height: 540 });
+  await page.goto(`${server.page}?embed&projector#lesson=partition/cut/question`);
+  await expect(page.locator(".step-answer").first()).toHaveCSS("font-size", "25.5px");
+  expect(await misfits(page)).toEqual([]);
+});
+
+test("in a frame, “Show the answer” is in line with the answers", async ({ page, server }) => {
+  await page.setViewportSize({ width: 900, height: 500 });
+  await page.goto(`${server.page}?embed#lesson=partition/cut/question`);
+  const answer = await page.locator(".step-answer").first().boundingBox();
+  const button = await page.locator(".show-answer").boundingBox();
+  expect(button?.x).toBe(answer?.x);
+  expect(button?.height).toBeLessThan(answer?.height ?? 0);
+});
+
 test("the cards above the lessons have single line spacing", async ({ page, plain }) => {
   await page.setViewportSize({ width: 1_280, height: 720 });
   await plain.open();
