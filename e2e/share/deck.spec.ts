@@ -82,6 +82,20 @@ test("Page Down alone leads through the sample deck, and Page Up back", async ({
   await server.close();
 });
 
+test("after a click in its frame, no press of the clicker is lost", async ({ page }) => {
+  const server = await deckServer();
+  await page.goto(`http://127.0.0.1:${server.port}/#/1`);
+  const slide = page.locator("section.present");
+  const frame = slide.frameLocator("iframe");
+  await frame.locator(".lesson").evaluate(() => location.replace("#lesson=election/return/end"));
+  await expect(frame.getByRole("button", { name: "The end" })).toBeDisabled();
+
+  await frame.locator(".lesson-stage").click();
+  await page.keyboard.press("PageDown");
+  await expect(slide).toContainText("Now a real cluster");
+  await server.close();
+});
+
 test.describe("a frame of another site", () => {
   test.use({ expected: /screen-wake-lock is not allowed/ });
   let server: Listening;
@@ -181,6 +195,9 @@ test.describe("a frame of another site", () => {
     expect(await hasKeys(frame)).toBe(true);
     await page.keyboard.press("PageUp");
     await expectKeysBack(page, frame);
+    await expect
+      .poll(() => new EmbeddingPage(page).said("beyond"))
+      .toMatchObject([{ about: "previous", stepped: false }]);
   });
 
   test("hands them back on an Esc that has nothing else to do", async ({ page, site }) => {

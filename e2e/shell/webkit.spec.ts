@@ -1,13 +1,19 @@
 /** The main path in the system's WebKit: the live view, the classroom file, slow motion, sharing. */
 import { pathToFileURL } from "node:url";
+import { pageServer } from "../support/embedding-page.ts";
 import { expect, test as base } from "../support/fixtures.ts";
 import { KEEP_RESULTS } from "../support/saving.ts";
-import { PAGE } from "../support/servers.ts";
+import { PAGE, SUB_FOLDER } from "../support/servers.ts";
 import { HAS_WEBKIT, NO_WEBKIT, WebKit } from "../support/webkit.ts";
 import { headerText } from "../../src/workbench/app/header/header.text.ts";
 import { shareText } from "../../src/workbench/app/share/export.text.ts";
 import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
 import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+
+/** As WebDriver writes them. */
+const TAB = "\uE004";
+const ESCAPE = "\uE00C";
+const PAGE_DOWN = "\uE00F";
 
 const test = base.extend<{ webkit: WebKit }>({
   // oxlint-disable-next-line eslint/no-empty-pattern -- where Playwright reads what a fixture needs
@@ -72,4 +78,38 @@ test("in WebKit: a live cluster, the classroom file, and sharing slow motion", a
       expect(outcome).toContain("This browser recorded an empty video.");
     }
   });
+});
+
+test("in WebKit: a frame of another site hands the keys back", async ({ webkit, site }) => {
+  const server = await pageServer();
+  const origin = `http://127.0.0.1:${site.port}`;
+  const hasSaid = (type: string) => webkit.evaluate(`said.some(({ type }) => type === "${type}")`);
+
+  for (const key of [PAGE_DOWN, ESCAPE]) {
+    await webkit.open(`http://localhost:${server.port}/`);
+    await webkit.evaluate(`(() => {
+      const src = "${origin}${SUB_FOLDER}?embed#lesson=election/return/end";
+      Object.assign(document.querySelector("iframe"), { width: 800, height: 450, src });
+      document.body.insertAdjacentHTML("afterbegin", "<input>");
+      document.querySelector("input").focus();
+      window.keys = [];
+      addEventListener("keydown", ({ key }) => keys.push(key));
+    })()`);
+    await expect.poll(() => hasSaid("ready")).toBe(true);
+
+    // The answer comes once the lesson is open.
+    await webkit.evaluate(`frames[0].postMessage({ raftglass: 1, type: "next" }, "${origin}")`);
+    await expect.poll(() => hasSaid("done")).toBe(true);
+
+    const focused = () => webkit.evaluate("document.activeElement.tagName");
+    await webkit.press(TAB);
+    await expect.poll(focused).toBe("IFRAME");
+    await webkit.press("y");
+    await webkit.press(key);
+    await expect.poll(focused).not.toBe("IFRAME");
+    await webkit.press("x");
+    await expect.poll(() => webkit.evaluate("keys.join()")).toBe("Tab,x");
+  }
+
+  await server.close();
 });

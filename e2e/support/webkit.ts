@@ -63,7 +63,12 @@ export class WebKit {
       (button.ariaLabel ?? button.innerText).trim().startsWith(${JSON.stringify(name)}) &&
         (button.focus(), document.activeElement === button))`;
     await expect.poll(() => this.evaluate(focus), { ...PATIENCE, message: name }).toBe(true);
-    const actions = ["keyDown", "keyUp"].map((type) => ({ type, value: ENTER }));
+    await this.press(ENTER);
+  }
+
+  /** `key`: as WebDriver writes it. */
+  async press(key: string): Promise<void> {
+    const actions = ["keyDown", "keyUp"].map((type) => ({ type, value: key }));
     await this.call("actions", { actions: [{ type: "key", id: "keyboard", actions }] });
   }
 

@@ -1,6 +1,7 @@
 /** Answers the embedding page, with the messages in docs/reference/embedding.md. */
 import { reportFailure } from "../browser/index.ts";
 import type { Actions, AppStore } from "../store/index.ts";
+import { beyondListeners } from "../ui/page/index.ts";
 import { type RequestId, PROTOCOL, readRequest } from "./embed-request.ts";
 import { type Outcome, performRequest } from "./perform-request.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
@@ -72,6 +73,10 @@ export function listen(
 
   handBackOnSpareKeys(store);
 
-  // Announce that the frame is ready. This message holds no data, so any origin may read it.
+  // These two messages hold no data, so any origin may read them.
+  beyondListeners.add((direction) => {
+    const about = direction === "goOn" ? "next" : "previous";
+    parent.postMessage({ raftglass: PROTOCOL, type: "beyond", about, stepped: false }, "*");
+  });
   parent.postMessage({ raftglass: PROTOCOL, type: "ready" }, "*");
 }

@@ -1,7 +1,7 @@
 /** Hands the keys back to the page around the frame, on a key that has nothing to do here. */
 import { handBackKeys } from "../../../viewer/app/input/focus.ts";
 import { type AppState, type AppStore, hasSelection } from "../store/index.ts";
-import { TEXT_FIELDS, isDialogOrMenuOpen } from "../ui/page/index.ts";
+import { TEXT_FIELDS, beyondListeners, isDialogOrMenuOpen } from "../ui/page/index.ts";
 
 export function handBackOnSpareKeys(store: AppStore): void {
   let lastKey = "";
@@ -23,6 +23,7 @@ export function handBackOnSpareKeys(store: AppStore): void {
       // The graph would pause, to look for a later change.
       event.stopPropagation();
       handBackKeys();
+      for (const listener of beyondListeners) listener("goOn");
     }
   };
 

@@ -6,3 +6,6 @@ export type Direction = "goOn" | "goBack";
 type Stepper = (direction: Direction) => boolean | undefined;
 
 export const steppers = new Set<Stepper>();
+
+/** These are told when a key asks for a step before the first or after the last. */
+export const beyondListeners = new Set<(direction: Direction) => void>();

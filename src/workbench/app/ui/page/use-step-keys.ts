@@ -7,7 +7,7 @@ import { handBackKeys } from "../../../../viewer/app/input/focus.ts";
 import { digitOf, hasModifier } from "../../../../viewer/app/input/key-press.ts";
 import { type KeyAction, type KeyTable, actionOf } from "../../../../viewer/app/input/key-table.ts";
 import { isProjected } from "../projector.ts";
-import { type Direction, steppers } from "./steppers.ts";
+import { type Direction, beyondListeners, steppers } from "./steppers.ts";
 import { isDialogOrMenuOpen } from "./use-keys.ts";
 
 const TYPED_IN =
@@ -50,7 +50,11 @@ export function useStepKeys<Table extends KeyTable>(
     if (event.key === " " && control === true) return;
 
     const result = act(digitOf(event) ?? event.key);
-    if (result === false && (name === "goOn" || name === "goBack")) handBackKeys();
+    if (result === false && (name === "goOn" || name === "goBack")) {
+      handBackKeys();
+      for (const listener of beyondListeners) listener(name);
+    }
+
     event.preventDefault();
     event.stopPropagation();
   });
