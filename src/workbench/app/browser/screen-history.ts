@@ -16,6 +16,8 @@ type NoteName =
   | "caption"
   /** The run as it was before captions were removed from it. */
   | "lostCaptions"
+  /** The headline of the recorded lecture's slide in view, if no link names that slide. */
+  | "slide"
   /** The token in a frame's `src`. */
   | "token";
 

@@ -1,4 +1,4 @@
-/** Finds a chapter's replay in the recording, and puts the lecture's own slides around its steps. */
+/** Finds a chapter's replay in the recording, and makes the chapter's slides of its steps. */
 import { type Instant, instant } from "../../../viewer/core/base/index.ts";
 import { PastObserver } from "../../core/history/playhead/index.ts";
 import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
@@ -7,11 +7,15 @@ import { replayOf, sessionElections } from "../slow-motion/index.ts";
 import { returnReplayOf, writeReplayOf } from "../slow-motion/writes.ts";
 import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
-import { CHAPTERS, type Chapter, LAST_SLIDE, type Slide } from "./chapters.ts";
+import { CHAPTERS, type Chapter, type Slide } from "./chapters.ts";
+import { type ScriptedStep, drawSlides } from "./slide-picture.ts";
 
 const DAY_MS = 86_400_000;
 
-export function findReplay(session: Session, { time, replay }: Chapter): Replay | undefined {
+/** The replay that a chapter follows. Where it follows none, this has a picture for each slide. */
+export function findReplay(session: Session, chapter: Chapter): Replay | undefined {
+  const { time, replay } = chapter;
+  if (replay === undefined) return findStills(session, chapter);
   if (typeof replay !== "string") return writeReplayOf(session, replay);
 
   const since = instantOf(session, time);
@@ -26,38 +30,110 @@ export function findReplay(session: Session, { time, replay }: Chapter): Replay 
   return found && { ...found, steps: found.folded };
 }
 
-/** Whether the recording has been read up to the second chapter, so that the first one is whole. */
-export function hasFirstChapter(session: Session): boolean {
-  return session.liveTime() >= instantOf(session, CHAPTERS[1]?.time ?? "");
-}
-
-export function withSlides(session: Session, chapter: Chapter, replay: Replay): Replay {
-  const number = CHAPTERS.indexOf(chapter) + 1;
-  const at = instantOf(session, chapter.time);
-  const { cluster } = new PastObserver(session.journal).at(at);
-  const offset = at - (replay.steps[0]?.at ?? at);
-  const opening = { kind: "role", at, offset, cluster, tallies: [] } as const;
-
-  const before = chapter.before.map((slide) => stepOf(slide, opening));
-  const closing = [...(chapter.after ?? []), ...(number === CHAPTERS.length ? [LAST_SLIDE] : [])];
-  const after = closing.map((slide) => stepOf(slide, replay.steps.at(-1) ?? opening));
-
+function findStills(session: Session, chapter: Chapter): Replay {
+  const steps = chapter.slides.map((slide) => {
+    const source = CHAPTERS.find(({ title }) => title === slide.from);
+    const found = source && findReplay(session, source);
+    return {
+      ...(pickStep(found?.steps ?? [], slide) ?? firstPicture(session, chapter)),
+      offset: 0,
+    };
+  });
   return {
-    ...replay,
-    title: `Recording, ${number} of ${CHAPTERS.length}: ${chapter.title}`,
+    type: "stills",
+    title: "",
+    notes: [],
     isComplete: true,
-    steps: [...before, ...replay.steps, ...after],
-    ...(replay.type === "election" && { folded: [...before, ...replay.folded, ...after] }),
+    isTimedAsReceived: false,
+    steps,
   };
 }
 
-/** Writes a slide over a picture, without its arrows. Having no parts, it has no link of its own. */
-function stepOf(
-  [headline, explanation = ""]: Slide,
-  picture: Pick<ReplayStep, "kind" | "at" | "offset" | "cluster" | "tallies">,
-): ReplayStep {
-  const empty = { parts: [], changes: [], messages: [], requests: [] };
-  return { ...picture, ...empty, label: headline, headline, explanation };
+/** How many chapters can be given of a recording that is still being read: each needs to be whole. */
+export function countEarlyChapters(session: Session): number {
+  const secondAct = CHAPTERS.findIndex(({ time }) => time !== CHAPTERS[0]?.time);
+  return session.liveTime() >= instantOf(session, CHAPTERS[secondAct]?.time ?? "") ? secondAct : 0;
+}
+
+/**
+ * The chapter as the clicker shows it. `linked` is a step of `replay` that a link has opened. If the
+ * chapter skips it, it becomes a slide too, in its own words.
+ */
+export function withSlides(
+  session: Session,
+  chapter: Chapter,
+  replay: Replay,
+  linked?: ReplayStep,
+): Replay {
+  const steps = drawSlides(session, chapter, pairSlides(session, chapter, replay, linked));
+  return {
+    ...replay,
+    title: `Recording, ${CHAPTERS.indexOf(chapter) + 1} of ${CHAPTERS.length}: ${chapter.title}`,
+    isComplete: true,
+    steps,
+    // The sections would tell how each term ends.
+    ...(replay.type === "election" && { folded: steps, sections: [] }),
+  };
+}
+
+/** The index of the slide that shows `linked`, among those of `withSlides`. */
+export function findSlide(
+  session: Session,
+  chapter: Chapter,
+  replay: Replay,
+  linked: ReplayStep | undefined,
+): number {
+  return pairSlides(session, chapter, replay, linked).findIndex(({ step }) => step === linked);
+}
+
+function pairSlides(
+  session: Session,
+  chapter: Chapter,
+  replay: Replay,
+  linked: ReplayStep | undefined,
+): readonly ScriptedStep[] {
+  const told = replay.type === "election" ? replay.folded : replay.steps;
+  const opening = firstPicture(session, chapter);
+  const first = { ...opening, offset: opening.at - (told[0]?.at ?? opening.at) };
+
+  const scripted = chapter.slides.flatMap((slide, index) => {
+    const named = slide.step === undefined ? first : pickStep(told, slide);
+    const step = replay.type === "stills" ? told[index] : named;
+    return step === undefined ? [] : { slide, step };
+  });
+
+  if (linked !== undefined && !scripted.some(({ step }) => step === linked)) {
+    const place = told.findIndex((step) => step === linked || step.parts?.includes(linked));
+    const next = scripted.findIndex(({ step }) => told.indexOf(step) >= place);
+    const slide: Slide = { says: [linked.headline, linked.explanation] };
+    scripted.splice(next < 0 ? scripted.length : next, 0, { slide, step: linked });
+  }
+
+  return scripted;
+}
+
+function pickStep(steps: readonly ReplayStep[], { step }: Slide): ReplayStep | undefined {
+  const [name, earlier = 0] = step ?? [];
+  return steps.filter(({ write, kind }) => (write?.return?.phase ?? write?.phase ?? kind) === name)[
+    earlier
+  ];
+}
+
+/** The cluster at the chapter's time, without arrows. Having no parts, it has no link of its own. */
+function firstPicture(session: Session, { time }: Chapter): ReplayStep {
+  const at = instantOf(session, time);
+  const { cluster } = new PastObserver(session.journal).at(at);
+  const empty = { parts: [], changes: [], messages: [], requests: [], tallies: [] };
+  return {
+    ...empty,
+    kind: "role",
+    at,
+    offset: 0,
+    cluster,
+    label: "",
+    headline: "",
+    explanation: "",
+  };
 }
 
 function instantOf(session: Session, time: string): Instant {

@@ -3,6 +3,7 @@ import { createStore } from "zustand/vanilla";
 import type { EventLogHistory } from "../../core/history/intake/index.ts";
 import type { Instant } from "../../../viewer/core/base/index.ts";
 import {
+  type OwnKeys,
   leaveSlowMotion,
   sessionElections,
   watchElection,
@@ -33,6 +34,7 @@ const NO_STOPS: Stops = { shown: [], waiting: [], putOff: [] };
 
 export class Clicker {
   readonly stops = createStore<Stops>(() => NO_STOPS);
+  declare readonly keys?: OwnKeys;
   readonly #store: AppStore;
   #finder: StopFinder | undefined;
   #quiz: Quiz | undefined;

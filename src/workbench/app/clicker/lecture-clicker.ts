@@ -1,28 +1,49 @@
 /** Leads through the recorded lecture: a click beyond a chapter's end opens the next one. */
+import { handBackKeys } from "../../../viewer/app/input/focus.ts";
 import type { Replay } from "../../core/history/tell/election-replay/index.ts";
 import { Clicker } from "./clicker.ts";
-import { readAddress } from "../browser/index.ts";
-import { isRead, whenRead } from "../slow-motion/index.ts";
-import type { AppStore, Session } from "../store/index.ts";
-import { findReplay, hasFirstChapter, withSlides } from "./chapter-replay.ts";
+import { readAddress, readNote, writeNote } from "../browser/index.ts";
+import { type OwnKeys, isRead, leaveSlowMotion, whenRead } from "../slow-motion/index.ts";
+import { type AppStore, type Session, type SlowMotion, isAsking } from "../store/index.ts";
+import { countEarlyChapters, findReplay, findSlide, withSlides } from "./chapter-replay.ts";
 import { CHAPTERS } from "./chapters.ts";
+import "./lecture.css";
 
 const text = {
   first: "The lecture begins here.",
   last: "The lecture ends here.",
   loading: "Loading the lecture…",
+  paused: "The lecture is paused.",
+  resume: "Resume",
 };
 
+interface Place {
+  readonly chapter: number;
+  readonly step: number;
+}
+
+const START: Place = { chapter: 0, step: 0 };
+const END: Place = { chapter: CHAPTERS.length - 1, step: Infinity };
+
 export class LectureClicker extends Clicker {
+  override readonly keys: OwnKeys = {
+    first: () => this.#open(START),
+    last: () => this.#open(END),
+    // At a question the picture stays, so the key has nothing to do in a frame.
+    leave: () => (isAsking(this.#store.getState()) ? handBackKeys() : leaveSlowMotion(this.#store)),
+  };
+
   readonly #store: AppStore;
-  /** Each chapter's replay without the slides. While the recording is read, only the first one. */
+  /** Each chapter's replay without the slides. While the recording is read, only the first ones. */
   #replays: readonly (Replay | undefined)[] = [];
-  /** The step that was last in view. A click returns to it. */
-  #place = { chapter: 0, step: 0 };
-  /** The title of that chapter, which tells it from any other replay. */
-  #title: string | undefined;
-  /** The chapter to open as soon as it has been read. Any move in a replay takes that back. */
-  #awaited: number | undefined;
+  /** The slide that was last in view. A click returns to it. */
+  #place = START;
+  /** That chapter with its slides. Its title tells it from any other replay. */
+  #shown: Replay | undefined;
+  /** The slide to open as soon as it has been read. Any move in a replay takes that back. */
+  #awaited: Place | undefined;
+  /** The slide that was in view before a reload, if the address can't name it. */
+  readonly #noted = findNotedPlace();
 
   constructor(store: AppStore) {
     super(store);
@@ -32,7 +53,7 @@ export class LectureClicker extends Clicker {
   override start(): () => void {
     const { session, slowMotion } = this.#store.getState();
     session?.playhead?.pause();
-    if (slowMotion === undefined) this.#await(0);
+    if (slowMotion === undefined) this.#await(this.#noted ?? START);
 
     const stops = [
       super.start(),
@@ -40,10 +61,20 @@ export class LectureClicker extends Clicker {
         if (state.slowMotion === before.slowMotion) return;
         this.#awaited = undefined;
         if (state.notice === text.loading) state.dismissNotice();
-        this.#follow();
+        if (state.slowMotion === undefined && state.session?.name === session?.name) {
+          this.#pause(before.slowMotion);
+        } else {
+          this.#withdrawOffer();
+          this.#follow();
+        }
       }),
-      // Reading takes seconds, so the first chapter begins meanwhile.
-      whenRead(this.#store, (read) => this.#openAwaited(read), hasFirstChapter),
+      // Reading takes seconds, so the first chapters begin meanwhile.
+      whenRead(
+        this.#store,
+        (read) => this.#openAwaited(read),
+        (read) => countEarlyChapters(read) > 0,
+      ),
+      () => this.#withdrawOffer(),
     ];
 
     return () => {
@@ -58,20 +89,21 @@ export class LectureClicker extends Clicker {
   }
 
   override goBack(): boolean {
-    const { slowMotion } = this.#store.getState();
-    return slowMotion && slowMotion.step > 0 ? super.goBack() : this.#turnChapter(-1);
+    const state = this.#store.getState();
+    const hasStep = state.slowMotion && (state.slowMotion.step > 0 || isAsking(state));
+    return hasStep ? super.goBack() : this.#turnChapter(-1);
   }
 
   /** Opens the next or the previous chapter, or returns to the one that was left. */
   #turnChapter(by: 1 | -1): boolean {
     const { showNotice } = this.#store.getState();
-    const { chapter, step } = this.#place;
+    const chapter = this.#place.chapter + by;
     if (this.#awaited !== undefined) {
       showNotice(text.loading);
     } else if (!this.#isInView()) {
-      this.#open(chapter, step);
-    } else if (CHAPTERS[chapter + by] !== undefined) {
-      this.#open(chapter + by, by > 0 ? 0 : Infinity);
+      this.#resume();
+    } else if (CHAPTERS[chapter] !== undefined) {
+      this.#open({ chapter, step: by > 0 ? 0 : Infinity });
     } else {
       showNotice(by > 0 ? text.last : text.first);
       return false;
@@ -80,8 +112,33 @@ export class LectureClicker extends Clicker {
     return true;
   }
 
-  #await(chapter: number): void {
-    this.#awaited = chapter;
+  /**
+   * Offers the way back, and leaves the recording at the slide's moment. Before a question it goes
+   * to the chapter's beginning instead, because the page would tell the answer.
+   */
+  #pause(left: SlowMotion | undefined): void {
+    const { session, setOffer } = this.#store.getState();
+    setOffer({ text: text.paused, label: text.resume, accept: () => this.#resume() });
+    if (left === undefined || left.replay.title !== this.#shown?.title) return;
+
+    const { steps } = left.replay;
+    const isQuestionAhead = steps.slice(left.step + 1).some(({ asked }) => asked !== undefined);
+    const step = steps[isQuestionAhead ? 0 : left.step];
+    if (step !== undefined) session?.playhead?.seek(step.picturedAt ?? step.at);
+  }
+
+  #resume(): void {
+    if (this.#shown === undefined) return this.#open(this.#place);
+    this.#show(this.#place, this.#shown);
+  }
+
+  #withdrawOffer(): void {
+    const { offer, setOffer } = this.#store.getState();
+    if (offer?.text === text.paused) setOffer(undefined);
+  }
+
+  #await(place: Place): void {
+    this.#awaited = place;
     this.#store.getState().showNotice(text.loading);
   }
 
@@ -91,13 +148,13 @@ export class LectureClicker extends Clicker {
     this.#follow();
 
     const awaited = this.#awaited;
-    const isDue = awaited !== undefined && awaited < this.#replays.length;
-    if (isDue && !this.#isLinkOpening()) this.#open(awaited, 0);
+    const isDue = awaited !== undefined && awaited.chapter < this.#replays.length;
+    if (isDue && !this.#isLinkOpening()) this.#open(awaited);
     return isRead(session) && this.#awaited === undefined;
   }
 
   #findReplays(session: Session): void {
-    const count = isRead(session) ? CHAPTERS.length : Number(hasFirstChapter(session));
+    const count = isRead(session) ? CHAPTERS.length : countEarlyChapters(session);
     const added = CHAPTERS.slice(this.#replays.length, count);
     this.#replays = [...this.#replays, ...added.map((chapter) => findReplay(session, chapter))];
   }
@@ -111,15 +168,18 @@ export class LectureClicker extends Clicker {
 
   #isInView(): boolean {
     const { slowMotion } = this.#store.getState();
-    return slowMotion !== undefined && slowMotion.replay.title === this.#title;
+    return slowMotion !== undefined && slowMotion.replay.title === this.#shown?.title;
   }
 
-  /** Notes the step in view. If a link or a button has opened a chapter's replay, adds its slides. */
+  /** Notes the slide in view. If a link or a button has opened a chapter's replay, shows its slides. */
   #follow(): void {
     const { session, slowMotion } = this.#store.getState();
     if (session === undefined || slowMotion === undefined) return;
 
     const { replay, step, isPlaying } = slowMotion;
+    const linked = replay.steps[step];
+    const hasNoLink = replay.type === "stills" || linked?.parts?.length === 0;
+    writeNote("slide", hasNoLink ? linked?.headline : undefined);
 
     if (this.#isInView()) {
       this.#place = { ...this.#place, step };
@@ -127,24 +187,39 @@ export class LectureClicker extends Clicker {
     }
 
     this.#findReplays(session);
-    const chapter = this.#replays.findIndex(
+    const index = this.#replays.findIndex(
       (each) => each?.type === replay.type && each.steps.at(-1)?.at === replay.steps.at(-1)?.at,
     );
-    const slides = CHAPTERS[chapter]?.before.length ?? 0;
-    this.#open(chapter, isPlaying ? 0 : slides + step, replay);
-  }
-
-  #open(index: number, step: number, plain = this.#replays[index]): void {
-    const { session, startSlowMotion } = this.#store.getState();
     const chapter = CHAPTERS[index];
-    if (index >= this.#replays.length) return this.#await(index);
-    if (session === undefined || chapter === undefined || plain === undefined) return;
+    if (chapter === undefined) return;
+    if (this.#shown === undefined && this.#noted?.chapter === index) return this.#open(this.#noted);
+    if (isPlaying) return this.#open({ chapter: index, step: 0 });
 
-    const replay = withSlides(session, chapter, plain);
-    this.#title = replay.title;
-    this.#place = { chapter: index, step };
-    session.playhead?.pause();
-    session.playhead?.seek(plain.steps.at(-1)?.at ?? session.liveTime());
-    startSlowMotion({ replay, step, isPlaying: false });
+    const place = { chapter: index, step: findSlide(session, chapter, replay, linked) };
+    this.#show(place, withSlides(session, chapter, replay, linked));
   }
+
+  #open(place: Place): void {
+    const { session } = this.#store.getState();
+    const chapter = CHAPTERS[place.chapter];
+    const plain = this.#replays[place.chapter];
+    if (place.chapter >= this.#replays.length) return this.#await(place);
+    if (session && chapter && plain) this.#show(place, withSlides(session, chapter, plain));
+  }
+
+  #show(place: Place, replay: Replay): void {
+    const { session, startSlowMotion } = this.#store.getState();
+    this.#shown = replay;
+    this.#place = place;
+    session?.playhead?.pause();
+    session?.playhead?.seek(replay.steps.at(-1)?.at ?? session.liveTime());
+    startSlowMotion({ replay, step: place.step, isPlaying: false });
+  }
+}
+
+function findNotedPlace(): Place | undefined {
+  const headline = readNote("slide");
+  return CHAPTERS.flatMap(({ slides }, chapter) =>
+    slides.flatMap(({ says }, step) => (says[0] === headline ? { chapter, step } : [])),
+  )[0];
 }

@@ -2,7 +2,8 @@
  * Asks the class before a step tells it. A replay has at most one question, and none comes twice
  * with the same answer. The page loads this when the clicker starts.
  */
-import type { Replay } from "../../core/history/tell/election-replay/index.ts";
+import type { NameOfUuid } from "../../core/history/detect/incidents/index.ts";
+import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import {
   type Question,
   findQuestions,
@@ -12,6 +13,12 @@ import { type AppStore, isAsking } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 
 const TITLE = "A question for the class";
+
+interface Posed extends Pick<Question, "over" | "answeredIn"> {
+  /** It is not asked once a question with one of these keys has been answered. */
+  readonly keys: readonly string[];
+  word(nameOf: NameOfUuid): ReturnType<typeof wordQuestion>;
+}
 
 export class Quiz {
   readonly #store: AppStore;
@@ -30,16 +37,16 @@ export class Quiz {
 
     const { replay, step } = slowMotion;
     const isAsked = isAsking(state);
-    const question = findQuestions(replay).find(
+    const question = questionsOf(replay).find(
       (each) =>
         (isAsked ? each.over : each.answeredIn - 1) === step &&
-        !keysOf(each, replay).some((key) => this.#done.has(key)),
+        !each.keys.some((key) => this.#done.has(key)),
     );
     if (question === undefined) return false;
 
-    const words = wordQuestion(question, replay, memberNames(session, cluster));
+    const words = question.word(memberNames(session, cluster));
     if (isAsked) {
-      for (const key of keysOf(question, replay)) this.#done.add(key);
+      for (const key of question.keys) this.#done.add(key);
       const answered = withWords(replay, question.answeredIn, words.answer, words.reason);
       showStep(question.answeredIn, { isQuestion: false, replay: answered });
     } else {
@@ -56,7 +63,7 @@ export class Quiz {
     if (slowMotion?.prompt?.isQuestion !== true) return false;
 
     const { replay, step } = slowMotion;
-    const wasRead = findQuestions(replay).some(
+    const wasRead = questionsOf(replay).some(
       ({ over, answeredIn }) => over === step && over < answeredIn,
     );
     if (wasRead) showStep(step);
@@ -64,8 +71,22 @@ export class Quiz {
   }
 }
 
-function keysOf({ kind, answer }: Question, { type, steps }: Replay): readonly string[] {
-  return [`${kind} ${answer}`, `${type} ${steps[0]?.at}`];
+/** The recorded lecture's slides bring their questions. In any other replay they are looked for. */
+function questionsOf(replay: Replay): readonly Posed[] {
+  const { type, steps } = replay;
+  if (steps[0]?.leavesOut !== undefined) return steps.flatMap(questionBefore);
+
+  return findQuestions(replay).map((question) => ({
+    ...question,
+    keys: [`${question.kind} ${question.answer}`, `${type} ${steps[0]?.at}`],
+    word: (nameOf) => wordQuestion(question, replay, nameOf),
+  }));
+}
+
+function questionBefore({ asked, headline, explanation }: ReplayStep, index: number): Posed | [] {
+  if (asked === undefined) return [];
+  const words = { asked, answer: headline, reason: explanation };
+  return { over: index - 1, answeredIn: index, keys: [asked], word: () => words };
 }
 
 function withWords(replay: Replay, index: number, headline: string, explanation: string): Replay {

@@ -1,7 +1,7 @@
 /** Turns the store's state into what the graph shows of one session, frame by frame. */
 import type { Shown } from "../../../viewer/core/picture/scene/index.ts";
 import { Drawing, shareDrawing } from "../store/drawing.ts";
-import { type AppState, type Session, ongoingProblems } from "../store/index.ts";
+import { type AppState, type Session, ongoingProblems, stepInView } from "../store/index.ts";
 import { drawnMomentOf } from "./moment.ts";
 
 export class SessionPicture {
@@ -32,7 +32,7 @@ export class SessionPicture {
       selectedLink: state.demo && !moment.step ? state.selectedLink?.ends : undefined,
       isDemo: state.demo !== undefined,
       hiddenKinds: state.hiddenKinds,
-      timers: this.session.timers,
+      timers: stepInView(state)?.timers ?? this.session.timers,
     };
   }
 

@@ -1,5 +1,6 @@
 /** Decides whether the replicated log is on the page, and remembers whether it was folded away. */
 import { createStore } from "zustand/vanilla";
+import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import { readStored, writeStored } from "../browser/index.ts";
 import { type AppState, writeInView } from "../store/index.ts";
 
@@ -28,8 +29,18 @@ export function hasReplicatedLog({ session }: AppState): boolean {
   return session !== undefined && session.logs === undefined && session.journal.logTape.hasIndexes;
 }
 
-/** Whether the log is shown where there is room. A write's replay always needs it. */
+export function hasLogOnSlide(step: ReplayStep | undefined): boolean {
+  return step?.leavesOut?.includes("log") === false;
+}
+
+/**
+ * Whether the log is shown where there is room. A write's replay always needs it. A chapter of the
+ * recorded lecture keeps room for it if any of its slides has it.
+ */
 export function wantsLog(state: AppState, isFolded = logSettings.getState().isFolded): boolean {
+  const steps = state.slowMotion?.replay.steps;
+  if (steps?.[0]?.leavesOut) return steps.some(hasLogOnSlide);
+
   return (
     writeInView(state) !== undefined || (!isFolded && !state.stageOnly && hasReplicatedLog(state))
   );

@@ -1,10 +1,17 @@
 /** Divides the page's room between the replicated log, the graph, the panel and the sequence. */
 import { useLayoutEffect, useState } from "react";
 import { useStore } from "zustand";
+import { stepInView } from "../store/index.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { useIsProjected } from "../ui/projector.ts";
 import { useMediaQuery } from "../ui/use-media-query.ts";
-import { SMALL_WINDOW, hasReplicatedLog, logSettings, wantsLog } from "./log-visibility.ts";
+import {
+  SMALL_WINDOW,
+  hasLogOnSlide,
+  hasReplicatedLog,
+  logSettings,
+  wantsLog,
+} from "./log-visibility.ts";
 
 /**
  * The media query for a window that fits the log together with the panel or the sequence. In a
@@ -42,13 +49,15 @@ export function useLogVisibility(view: "graph" | "diagram" | "both") {
 }
 
 /**
- * Whether a small window shows the log instead of the graph. A write or a catch-up begins with the
- * log, and any other replay with the graph. A choice made during a replay ends with it.
+ * Whether a small window shows the log instead of the graph. A write, a catch-up and a
+ * lecture's slide that has the log begin with it, and any other replay with the graph. A choice made
+ * during a replay ends with it.
  */
 function useLogChoice(): readonly [boolean, (isChosen: boolean) => void] {
-  const replayType = useAppStore(({ slowMotion }) => {
-    const { type, steps } = slowMotion?.replay ?? {};
-    return steps?.some(({ write }) => write?.return?.phase === "lacks") ? "write" : type;
+  const replayType = useAppStore((state) => {
+    const { type, steps } = state.slowMotion?.replay ?? {};
+    const isCatchUp = steps?.some(({ write }) => write?.return?.phase === "lacks");
+    return isCatchUp || hasLogOnSlide(stepInView(state)) ? "write" : type;
   });
   const [isChosen, setChosen] = useState(false);
   const [inReplay, setInReplay] = useState({ replayType, isChosen: replayType === "write" });

@@ -21,9 +21,16 @@ const UPDATE_MS = 500;
 /** Slow motion hides the playhead, so those of these keys that it doesn't use itself do nothing. */
 const PLAYHEAD_KEYS = [...PLAYBACK_KEYS, ...SEEK_KEYS] as const;
 
+/** The other keys that a clicker takes over. */
+export interface OwnKeys {
+  readonly first: () => void;
+  readonly last: () => void;
+  readonly leave: () => void;
+}
+
 export function StepDock(props: {
   /** Takes over the keys and buttons that step, and leads on beyond both ends. */
-  clicker: { goOn(): boolean; goBack(): boolean } | undefined;
+  clicker: { goOn(): boolean; goBack(): boolean; readonly keys?: OwnKeys } | undefined;
   children: ReactNode;
 }) {
   const { clicker } = props;
@@ -54,7 +61,9 @@ export function StepDock(props: {
     first: () => actions.showStep(0),
     last: () => actions.showStep(last),
     toggle: actions.toggleSlowMotion,
-    leave: isSharing ? undefined : leave,
+    leave,
+    ...clicker?.keys,
+    ...(isSharing && { leave: undefined }),
   });
 
   useKeys(
@@ -116,11 +125,11 @@ export function StepDock(props: {
 
 /**
  * The button that unfolds a step into its parts, or folds them again. At a step without parts it is
- * disabled rather than removed, so that nothing jumps.
+ * disabled rather than removed, so that nothing jumps. So it is at a question, which a part may answer.
  */
 function FoldButton(slowMotion: SlowMotion) {
   const { store } = usePage();
-  const folding = foldingOf(slowMotion);
+  const folding = slowMotion.prompt?.isQuestion ? undefined : foldingOf(slowMotion);
 
   const toggle = (): void => {
     if (folding === undefined) return;

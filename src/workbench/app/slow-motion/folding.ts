@@ -21,8 +21,9 @@ export function unfoldedStepIndex({ replay: { steps }, step }: Place): number | 
 
 /**
  * Folds a replay, and returns it with the position of the single step `index`. The group that
- * contains this step is left unfolded, unless `isUnfolded` is false and the step is its first, not
- * counting a timeout.
+ * contains this step is left unfolded, unless `isUnfolded` is false and links name the group by that
+ * step. They name it by its first step, not counting a timeout. Older ones name a group that begins
+ * with answers by the candidacy after those.
  */
 export function foldAround(replay: Replay, index: number | undefined, isUnfolded = false): Place {
   if (replay.type !== "election") return { replay, step: index ?? 0 };
@@ -37,7 +38,10 @@ export function foldAround(replay: Replay, index: number | undefined, isUnfolded
 
   const { parts = [] } = folded[place] ?? {};
   const within = single ? parts.indexOf(single) : -1;
-  const isInside = parts.slice(0, Math.max(0, within)).some(({ timedOut }) => !timedOut);
+  const isCandidacy = single?.changes[0]?.status === "candidate";
+  const isInside = parts
+    .slice(0, Math.max(0, within))
+    .some(({ timedOut, kind }) => !timedOut && !(isCandidacy && kind === "answer"));
   return isInside || (within >= 0 && isUnfolded)
     ? { replay: { ...replay, steps: folded.toSpliced(place, 1, ...parts) }, step: place + within }
     : { replay: { ...replay, steps: folded }, step: place };

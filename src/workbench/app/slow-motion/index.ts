@@ -1,4 +1,4 @@
-export { StepDock } from "./StepDock.tsx";
+export { type OwnKeys, StepDock } from "./StepDock.tsx";
 export { SlowMotionBadge, StepSentence } from "./StepSentence.tsx";
 export {
   SampleButtons,

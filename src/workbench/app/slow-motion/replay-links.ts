@@ -70,6 +70,8 @@ const NO_REPLAY = {
 function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (session === undefined || slowMotion === undefined) return NO_REPLAY;
   const { replay } = slowMotion;
+  if (replay.type === "stills") return NO_REPLAY;
+
   const clock = linkClock(session, start);
   const step = nameSteps(singlesOf(replay.steps), clock)[unfoldedStepIndex(slowMotion) ?? -1];
   if (replay.type === "write") {

@@ -44,7 +44,13 @@ export {
 } from "./session.ts";
 export { type FeedChoice, type OpenedMessage, SELECTED_NODE } from "./slices/feed.ts";
 export type { PanelTab } from "./slices/panel.ts";
-export { type SlowMotion, isAsking, wordedReplay, writeInView } from "./slices/playback.ts";
+export {
+  type SlowMotion,
+  isAsking,
+  wordedReplay,
+  stepInView,
+  writeInView,
+} from "./slices/playback.ts";
 export {
   type PreferenceStorage,
   RECENT_LIMIT,

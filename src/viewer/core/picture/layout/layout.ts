@@ -98,7 +98,7 @@ class GlidingLayout {
    * Updates the layout for the cluster's members and the sides of its split. This is cheap if
    * nothing has changed.
    */
-  sync({ nodes }: Cluster, sides = NO_SIDES): void {
+  sync({ nodes }: Cluster, sides = NO_SIDES, keepsSize?: boolean): void {
     if (nodes === this.#nodes && sides === this.#sides) return;
     this.#nodes = nodes;
     this.#sides = sides;
@@ -107,7 +107,7 @@ class GlidingLayout {
     // the members.
     if (this.#links.length === 0 && this.#pins.size > 0) this.#links = memberLinks(nodes, sides);
 
-    const hasNewPlan = this.#planner.update(nodes, sides) || this.#plan === undefined;
+    const hasNewPlan = this.#planner.update(nodes, sides, keepsSize) || this.#plan === undefined;
     if (hasNewPlan) this.#plan = this.#planner.planIn(this.bounds);
 
     const hasSameMembers = nodes.size === this.count && this.uuids.every((uuid) => nodes.has(uuid));

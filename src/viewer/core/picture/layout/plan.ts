@@ -46,10 +46,17 @@ const COLLISION_LIMIT = 500;
 /**
  * Plans a small cluster, by fitting its shape to the stage. `uuids` are in the order of the shape's
  * nodes. `apart` are two sides, the smaller first, between which a cut through the ring is sought.
+ * The nodes shrink for the arrows that end at that cut, unless `keepsSize` is set.
  */
-function planShape(uuids: readonly string[], shape: Shape, size: Size, apart?: Groups): Plan {
+function planShape(
+  uuids: readonly string[],
+  shape: Shape,
+  size: Size,
+  apart?: Groups,
+  keepsSize?: boolean,
+): Plan {
   const { scale, shift, radius: usual, hasNamesBeside, nameSides } = fitShape(shape, size);
-  const radius = apart ? Math.round(IN_SPLIT * usual) : usual;
+  const radius = apart && !keepsSize ? Math.round(IN_SPLIT * usual) : usual;
   const toPixels = ({ x, y }: Point) => ({ x: x * scale.x + shift.x, y: y * scale.y + shift.y });
   const toUnits = ({ x, y }: Point) => ({ x: (x - shift.x) / scale.x, y: (y - shift.y) / scale.y });
 
@@ -72,6 +79,7 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size, apart?: G
     findRingCut(
       nodes.map(({ place }) => place),
       apart,
+      keepsSize,
     );
 
   // Keeps a point on its side of a split. A node dragged across the line would seem to belong to
@@ -213,7 +221,13 @@ export class Planner {
    * Undefined for a large cluster.
    */
   #small:
-    | { readonly key: string; readonly shape: Shape; readonly ring: Shape; readonly groups: Groups }
+    | {
+        readonly key: string;
+        readonly keepsSize: boolean;
+        readonly shape: Shape;
+        readonly ring: Shape;
+        readonly groups: Groups;
+      }
     | undefined;
 
   copy(): Planner {
@@ -225,7 +239,7 @@ export class Planner {
   }
 
   /** Takes note of the present members and sides. Returns true if a new plan is needed. */
-  update(nodes: Cluster["nodes"], sides: LayoutSides): boolean {
+  update(nodes: Cluster["nodes"], sides: LayoutSides, keepsSize = false): boolean {
     if (nodes.size > CIRCLE_LIMIT) {
       const wasSmall = this.#small !== undefined;
       this.#small = undefined;
@@ -249,22 +263,28 @@ export class Planner {
     const groups = sides
       .map(({ members }) => uuids.flatMap((uuid, index) => (members.includes(uuid) ? index : [])))
       .filter((group) => group.length > 0);
-    const key = JSON.stringify([uuids, groups]);
+    const key = JSON.stringify([uuids, groups, keepsSize]);
     if (key === this.#small?.key) return false;
 
     const shape = shapeOf(uuids.length, groups);
     const ring = groups.length === 2 ? shapeOf(uuids.length, []) : shape;
-    this.#small = { key, shape, ring, groups: groups.toSorted((a, b) => a.length - b.length) };
+    this.#small = {
+      key,
+      keepsSize,
+      shape,
+      ring,
+      groups: groups.toSorted((a, b) => a.length - b.length),
+    };
     return true;
   }
 
   planIn(size: Size): Plan {
     if (this.#small === undefined) return planRings(this.slots, size);
-    const { shape, ring, groups } = this.#small;
+    const { shape, ring, groups, keepsSize } = this.#small;
     const uuids = [...this.#order.keys()];
 
     // The nodes stay where they were if a cut fits between the sides.
-    const kept = ring === shape ? undefined : planShape(uuids, ring, size, groups);
+    const kept = ring === shape ? undefined : planShape(uuids, ring, size, groups, keepsSize);
     return kept?.cut ? kept : planShape(uuids, shape, size);
   }
 }

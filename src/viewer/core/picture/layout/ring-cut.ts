@@ -20,14 +20,16 @@ export function offsetAlong(normal: Point, { x, y }: Point): number {
 
 /**
  * The cut in the widest gap between two sides, if that is wide enough. `sides` lists their nodes,
- * the smaller side first. A node on neither may lie on either side of the cut.
+ * the smaller side first. A node on neither may lie on either side of the cut. If
+ * `isTight`, the gap needs no room for arrows.
  */
 export function findRingCut(
   places: readonly NodePlace[],
   [few = [], many = []]: readonly (readonly number[])[],
+  isTight = false,
 ): CutLine | undefined {
   const radius = places[0]?.radius ?? 0;
-  let widest = Math.max(LEAST_GAP.radii * radius, LEAST_GAP.pixels);
+  let widest = Math.max((isTight ? 2 * CLEARANCE : LEAST_GAP.radii) * radius, LEAST_GAP.pixels);
   let best: CutLine | undefined;
 
   for (let turn = 0; turn < DIRECTIONS; turn += 1) {

@@ -12,6 +12,10 @@ export interface ShownStep {
   readonly timedOut?: string;
   /** Set if that timer is said to be the first: the timers that ran beside it, as far as known. */
   readonly race?: TimerRace;
+  /** The labels name no role, because the class has yet to hear of roles. */
+  readonly hidesRoles?: boolean;
+  /** The members don't shrink to make room for a cut through their ring. */
+  readonly keepsSize?: boolean;
   /** When the page received the step's first record. */
   readonly at: Instant;
   /** The members with their roles and terms after this step. */

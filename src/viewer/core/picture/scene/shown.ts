@@ -34,6 +34,6 @@ export interface Shown extends Partial<OnTop> {
 }
 
 /** Gives the layout its nodes, and the sides of a split. */
-export function layOut(layout: Layout, { cluster, placedAs = cluster, split }: Shown): void {
-  layout.sync(placedAs, split?.sides);
+export function layOut(layout: Layout, { cluster, placedAs = cluster, split, step }: Shown): void {
+  layout.sync(placedAs, split?.sides, step?.keepsSize);
 }

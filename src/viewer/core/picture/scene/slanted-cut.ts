@@ -58,12 +58,12 @@ export function cutThrough(scene: Scene, layout: Layout, { normal, offset }: Cut
     y: normal.y * offset + along.y * way,
   });
 
-  // The ends stop short of a label.
+  // The ends stop well short of a label, or the line would seem to part it from its node.
   const taken = roomOfNodes(scene, layout);
   const endFrom = (way: number, step: number): Point => {
     const points = Array.from({ length: OVERHANG }, (_, n) => pointAt(way + n * step));
     const isBlocked = (at: Point): boolean =>
-      taken.some((box) => overlap(box, boxAround({ width: 0, height: 0 }, at, 2)));
+      taken.some((box) => overlap(box, boxAround({ width: 0, height: 0 }, at, 2 * Math.abs(step))));
     return points.find(isBlocked) ?? pointAt(way + OVERHANG * step);
   };
 

@@ -1,5 +1,9 @@
 /** Where the viewer is in time: live, in the past, or stepping through an election or a write. */
-import type { Replay, WriteView } from "../../../core/history/tell/election-replay/index.ts";
+import type {
+  Replay,
+  ReplayStep,
+  WriteView,
+} from "../../../core/history/tell/election-replay/index.ts";
 import type { Session } from "../session.ts";
 import type { TimeView } from "../playhead.ts";
 import type { ObservedState } from "./cluster.ts";
@@ -30,9 +34,13 @@ export function isAsking({ slowMotion }: PlaybackState): boolean {
   return slowMotion?.prompt?.isQuestion === true;
 }
 
+export function stepInView({ slowMotion }: PlaybackState): ReplayStep | undefined {
+  return slowMotion?.replay.steps[slowMotion.step];
+}
+
 /** The entry, logs and caption of the step in view, while a write is replayed. */
-export function writeInView({ slowMotion }: PlaybackState): WriteView | undefined {
-  return slowMotion?.replay.steps[slowMotion.step]?.write;
+export function writeInView(state: PlaybackState): WriteView | undefined {
+  return stepInView(state)?.write;
 }
 
 export interface PlaybackState {

@@ -3,6 +3,7 @@ export {
   type Refusal,
   type Replay,
   type ReplayStep,
+  type SlidePart,
   type RequestReplay,
   type ReturnReplay,
   type ReturnView,
