@@ -25,7 +25,7 @@ export async function watchInstalled(home) {
     await page.getByRole("region", { name: "Summary" }).getByText("was elected").waitFor();
 
     await page.goto(`${address}?sample=lecture`);
-    await page.getByText("This is a recording of five real pfsd daemons.").first().waitFor();
+    await page.getByText("We recorded five real ones").first().waitFor();
   } finally {
     await browser.close();
     demo.kill();

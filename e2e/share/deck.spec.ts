@@ -57,8 +57,8 @@ test("Page Down alone leads through the sample deck, and Page Up back", async ({
   const lessonStep = async () =>
     (await frame.locator(".lesson-steps > span").last().textContent()) ?? "";
   const chapter = async () =>
-    /\d of 7|$/.exec((await frame.locator(".step-progress h2").textContent()) ?? "")?.[0] ?? "";
-  const chapters = ["1", "2", "3", "4", "5", "6", "7"].map((number) => `${number} of 7`);
+    /\d of 9|$/.exec((await frame.locator(".step-progress h2").textContent()) ?? "")?.[0] ?? "";
+  const chapters = Array.from({ length: 9 }, (_, index) => `${index + 1} of 9`);
 
   await expect(slide).toContainText("How five servers");
   await page.keyboard.press("PageDown");

@@ -384,6 +384,27 @@ test("the switch ends the demo's script, and a key in slow motion says why it wa
   }
 });
 
+test("a page that opens waiting ends the script first, and lets no crash begin", async ({
+  page,
+}) => {
+  const command = await Command.start("demo", "--port=0", "--export-port=0");
+  try {
+    const asked: string[] = [];
+    page.on("request", (request) => asked.push(new URL(request.url()).pathname));
+    const choices = page.waitForResponse("**/demo/");
+    await page.goto(`${command.page}?projector=wait`);
+    await choices;
+    await page.evaluate(
+      "new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))",
+    );
+
+    expect(asked.find((path) => path.startsWith("/demo/"))).toBe("/demo/end-script");
+    expect(asked).not.toContain("/demo/shown");
+  } finally {
+    await command.stop();
+  }
+});
+
 test("who leads is said once, also without a projector", async ({ page, raftglass }) => {
   const headline = page.locator(".status-headline");
   await page.route("**/lecture.ndjson", (route) =>

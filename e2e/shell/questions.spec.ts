@@ -67,4 +67,13 @@ test("nothing gives a question's answer away, but an alarm shows", async ({
   await page.keyboard.press("PageDown");
   await expect(sentence).toContainText("Yes.");
   await expect(dock.locator(".next-stop")).toContainText("Next:");
+
+  // The parts of the election's step would answer its question.
+  await page.setViewportSize({ width: 390, height: 664 });
+  while (!(await sentence.innerText()).endsWith("vote again?")) {
+    const before = await sentence.innerText();
+    await page.keyboard.press("PageDown");
+    await expect(sentence).not.toHaveText(before);
+  }
+  await expect(dock.getByRole("button", { name: "Unfold" })).toBeDisabled();
 });

@@ -186,6 +186,21 @@ for (const when of ["in view", "while the tab is away", "with saving turned off"
   });
 }
 
+test("a projector says only for a moment that another cluster answers", async ({
+  page,
+  cluster,
+}) => {
+  await cluster.open(page);
+  await cluster.elect(page);
+  await page.keyboard.press("p");
+  await expect(page.locator(".on-projector")).toBeVisible();
+  await cluster.replace();
+
+  const notice = page.getByText(pageText.otherCluster).filter({ visible: true });
+  await expect(notice).toHaveCount(1);
+  await expect(notice).toHaveCount(0, { timeout: 20_000 });
+});
+
 test("a recording goes on with another cluster, and ends with the source", async ({
   page,
   cluster,

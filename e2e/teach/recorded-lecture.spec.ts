@@ -10,7 +10,7 @@ import { expect, test } from "../support/fixtures.ts";
 test.use({ viewport: { width: 1_280, height: 720 } });
 
 const CLASSROOM = pathToFileURL("dist/raftglass-classroom.html").href;
-const FIRST = "This is a recording of five real pfsd daemons.";
+const FIRST = "Raft keeps the same data on several servers";
 /** A link to a chapter waits until the whole recording has been read. */
 const READING = { timeout: 120_000 };
 
@@ -23,6 +23,18 @@ async function click(page: Page, key = "PageDown"): Promise<string> {
   await page.keyboard.press(key);
   await expect(sentence(page)).not.toHaveText(before);
   return sentence(page).innerText();
+}
+
+/** A slide has a line for its headline, and one for its explanation. */
+function countLines(page: Page): Promise<number> {
+  return sentence(page).evaluate((element) => {
+    const lineHeight = Number.parseFloat(getComputedStyle(element).lineHeight);
+    return Math.round(element.scrollHeight / lineHeight);
+  });
+}
+
+async function clickUntil(page: Page, words: string): Promise<void> {
+  while (!(await sentence(page).innerText()).includes(words)) await click(page);
 }
 
 test("a clicker alone leads from the start page through all chapters", async ({ page, plain }) => {
@@ -44,14 +56,23 @@ test("a clicker alone leads from the start page through all chapters", async ({ 
   for (let said = ""; !said.includes("the end of the recorded lecture");) {
     const isQuestion = (await title(page).innerText()) === "A question for the class";
     if (!isQuestion) titles.add(await title(page).innerText());
+    expect(await countLines(page), said).toBeLessThanOrEqual(2);
     said = await click(page);
-    if (isQuestion) answers.push(said.split(".")[0] ?? "");
+    if (isQuestion) answers.push(said.split(":")[0] ?? "");
   }
 
   expect([...titles]).toEqual(
-    ["A write", "A crash", "A cut", "A restart", "A thaw", "No majority", "Looking back"].map(
-      (name, index, all) => `Recording, ${index + 1} of ${all.length}: ${name}`,
-    ),
+    [
+      "The cluster",
+      "A write",
+      "A crash",
+      "A cut",
+      "A restart",
+      "An old leader",
+      "No majority",
+      "Looking back",
+      "Three rules",
+    ].map((name, index, all) => `Recording, ${index + 1} of ${all.length}: ${name}`),
   );
   expect(answers).toEqual(["Yes", "Yes", "G stays", "Yes", "No", "No", "No"]);
 
@@ -65,17 +86,69 @@ test("a link opens a chapter's step, and neither Esc nor going back loses the pl
 }) => {
   test.slow();
   await plain.visit("?sample=lecture&write=11-3&step=1");
-  await expect(sentence(page)).toContainText("write W as entry 11", READING);
+  await expect(sentence(page)).toContainText("adds write W", READING);
   await expect(title(page)).toContainText("A cut");
 
   await page.keyboard.press("Escape");
   await expect(page.locator(".step-dock")).toHaveCount(0);
   await expect(page).toHaveURL(/sample=lecture/);
   await page.keyboard.press("PageDown");
-  await expect(sentence(page)).toContainText("write W as entry 11");
+  await expect(sentence(page)).toContainText("adds write W");
 
-  expect(await click(page, "PageUp")).toContain("We cut off the leader");
-  expect(await click(page, "PageUp")).toContain("host-2 leads term 3");
+  expect(await click(page, "PageUp")).toContain("to cut the leader off");
+  expect(await click(page, "PageUp")).toContain("host-2 is elected leader");
+});
+
+test("a reload keeps any slide, and Home and End go to the lecture's ends", async ({
+  page,
+  plain,
+}) => {
+  test.slow();
+  const log = page.getByRole("grid");
+  const widthOfGraph = async () => (await page.locator("#graph").boundingBox())?.width;
+  await plain.visit("?sample=lecture");
+  await expect(sentence(page)).toContainText(FIRST, READING);
+  await expect(log).toBeHidden();
+  const width = await widthOfGraph();
+
+  await clickUntil(page, "keeps a log");
+  await expect(log).toBeVisible();
+  expect(await widthOfGraph()).toBeCloseTo(width ?? 0);
+  await expect(page).not.toHaveURL(/write=|step=/);
+
+  await page.keyboard.press("End");
+  await expect(sentence(page)).toContainText("the end of the recorded lecture", READING);
+  await page.reload();
+  await expect(sentence(page)).toContainText("the end of the recorded lecture", READING);
+  await page.keyboard.press("Home");
+  await expect(sentence(page)).toContainText(FIRST);
+
+  await clickUntil(page, "What if the leader fails?");
+  expect(await widthOfGraph()).toBe(1_280);
+  await page.reload();
+  await expect(sentence(page)).toContainText("What if the leader fails?", READING);
+});
+
+test("on a phone nothing answers a question, and a button leads back after Close", async ({
+  page,
+  plain,
+}) => {
+  test.slow();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await plain.visit("?sample=lecture&election=1799172465350&step=1799172465293-ks8qbj");
+  await expect(sentence(page)).toContainText("It starts term 3", READING);
+  await expect(page.getByRole("button", { name: slowMotionText.unfold })).toBeHidden();
+
+  expect(await click(page)).toContain("May they vote again?");
+  await page.keyboard.press("Escape");
+  await expect(sentence(page)).toContainText("May they vote again?");
+
+  await page.getByRole("button", { name: slowMotionText.close }).click();
+  await expect(page.locator(".step-dock")).toHaveCount(0);
+  await expect(page.getByText("host-2 leads")).toHaveCount(0);
+  await page.getByRole("button", { name: "Resume" }).click();
+  await expect(sentence(page)).toContainText("It starts term 3");
+  expect(await click(page)).toContain("May they vote again?");
 });
 
 test("the classroom file offers it, and plays it without a server", async ({ page }) => {
@@ -84,7 +157,7 @@ test("the classroom file offers it, and plays it without a server", async ({ pag
   await page.getByRole("button", { name: "Close the playground" }).click();
   await offer(page).click();
   await expect(sentence(page)).toContainText(FIRST, READING);
-  expect(await click(page)).toContain("We make a folder");
+  expect(await click(page)).toContain("One server is the leader");
 });
 
 test("a daemon's page doesn't offer it, and says so to a link", async ({ page, plain }) => {

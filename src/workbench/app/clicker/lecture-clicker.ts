@@ -43,7 +43,7 @@ export class LectureClicker extends Clicker {
   /** The slide to open as soon as it has been read. Any move in a replay takes that back. */
   #awaited: Place | undefined;
   /** The slide that was in view before a reload, if the address can't name it. */
-  readonly #noted = findNotedPlace();
+  #noted: Place | undefined;
 
   constructor(store: AppStore) {
     super(store);
@@ -53,6 +53,7 @@ export class LectureClicker extends Clicker {
   override start(): () => void {
     const { session, slowMotion } = this.#store.getState();
     session?.playhead?.pause();
+    this.#noted = findNotedPlace();
     if (slowMotion === undefined) this.#await(this.#noted ?? START);
 
     const stops = [

@@ -5,8 +5,18 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { readRun } from "../../../../tests/support/server/exporter-runs.ts";
 import { instant } from "../../../viewer/core/base/index.ts";
-import { watchWrite } from "../slow-motion/index.ts";
+import { createLayout } from "../../../viewer/core/picture/layout/index.ts";
+import { layOut } from "../../../viewer/core/picture/scene/index.ts";
+import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import { findQuestions } from "../../core/history/tell/questions/index.ts";
+import { readAddress } from "../browser/index.ts";
+import { momentOf } from "../graph/moment.ts";
+import { singlesOf, unfoldedStepIndex } from "../slow-motion/folding.ts";
+import { sessionElections, watchElection, watchReturn, watchWrite } from "../slow-motion/index.ts";
+import { findLinkedReturn } from "../slow-motion/returns.ts";
+import { linkClock, nameSteps } from "../slow-motion/step-links.ts";
 import { isAsking, wordedReplay } from "../store/index.ts";
+import { findReplay } from "./chapter-replay.ts";
 import { CHAPTERS } from "./chapters.ts";
 import { LectureClicker } from "./lecture-clicker.ts";
 
@@ -36,6 +46,16 @@ function look({ store } = whole) {
   return { ...slowMotion, worded, said, isQuestion: isAsking(store.getState()) };
 }
 
+const nameOf = (uuid: string) => whole.live.journal.observer.cluster.nodes.get(uuid)?.commonName;
+
+/** What a step's picture has, whatever its words are. */
+function factsOf({ at, cluster, messages, write }: ReplayStep) {
+  const leaders = [...cluster.nodes.values()]
+    .filter(({ role, isInactive }) => role === "leader" && !isInactive)
+    .map(({ commonName, raft }) => `${commonName} in ${raft?.term}`);
+  return { at, leaders: leaders.toSorted().join(", "), messages, phase: write?.phase };
+}
+
 /** Reads the recording on, up to `until` ms. */
 function read({ store, live, inbox, advance }: ReturnType<typeof fakePage>, until = Infinity) {
   const from = live.journal.observer.cluster.isDescribed ? live.liveTime() : -Infinity;
@@ -53,6 +73,8 @@ function read({ store, live, inbox, advance }: ReturnType<typeof fakePage>, unti
 beforeAll(async () => {
   vi.stubGlobal("window", globalThis);
   vi.stubGlobal("location", { href: "http://localhost/?sample=lecture" });
+  vi.stubGlobal("parent", globalThis);
+  vi.stubGlobal("history", { state: null, replaceState: () => undefined });
   read(whole);
 
   stop = clicker.start();
@@ -68,11 +90,124 @@ afterAll(() => {
   vi.unstubAllGlobals();
 });
 
-test("clicks lead through every chapter in order, and fit into ten minutes at 8 s each", () => {
+const chapterOf = (title: string) => screens.filter(({ replay }) => replay.title.endsWith(title));
+const stepOf = ({ replay, step }: (typeof screens)[number]) => replay.steps[step]!;
+const slideWith = (words: string) => stepOf(screens.find(({ said }) => said.includes(words))!);
+
+test("at most 70 clicks lead through every slide of every chapter, in order", () => {
   expect([...new Set(screens.map(({ replay }) => replay.title))]).toEqual(
-    CHAPTERS.map(({ title }, index) => `Recording, ${index + 1} of 7: ${title}`),
+    CHAPTERS.map(({ title }, index) => `Recording, ${index + 1} of 9: ${title}`),
   );
-  expect(screens.length * 8).toBeLessThanOrEqual(600);
+  expect(screens.map(({ said }) => said)).toEqual(
+    CHAPTERS.flatMap(({ slides }) => slides).flatMap(({ asked = [], says }) =>
+      [asked, says.join(" ")].flat(),
+    ),
+  );
+  expect(screens.length).toBeLessThanOrEqual(70);
+});
+
+test("each slide of the opening adds one thing to the picture", () => {
+  const things = chapterOf("The cluster").map((screen) => {
+    const { cluster, messages, timers, leavesOut, hidesRoles } = stepOf(screen);
+    const nodes = [...cluster.nodes.values()];
+    return [
+      nodes.length,
+      !hidesRoles && nodes.find(({ role }) => role === "leader")?.commonName,
+      messages.filter(
+        ({ details, source }) => details === "heartbeat" && nameOf(source) === "host-1",
+      ).length,
+      timers === undefined,
+      nodes[0]?.raft?.term,
+      !leavesOut?.includes("log"),
+    ].filter(Boolean);
+  });
+
+  const all = [5, "host-1", 4, true, 1, true];
+  expect(things).toEqual(all.map((_, index) => all.slice(0, index + 1)));
+});
+
+test.each([
+  ["leader", "One server is the leader"],
+  ["follower", "The blue ones are its followers"],
+  ["heartbeat", "These messages tell"],
+  ["timer", "the dark ring"],
+  ["term", "numbered terms"],
+  ["log", "a row of changes"],
+  ["entr", "called entries"],
+  ["index", "numbers them"],
+  ["write", "is called a write"],
+  ["majority", "more than half"],
+  ["commit", "which makes it final"],
+  ["candidate", "(a diamond)"],
+  ["vote", "It asks for votes"],
+  ["depose", "stops leading"],
+])("“%s” is explained where it is first said", (word, explanation) => {
+  expect(screens.find(({ said }) => said.toLowerCase().includes(word))?.said).toContain(
+    explanation,
+  );
+});
+
+test("the three rules come with pictures that the class has seen", () => {
+  const rules = chapterOf("Three rules").filter(({ said }) => said.startsWith("Rule"));
+  expect(rules.map((screen) => factsOf(stepOf(screen)))).toEqual(
+    ["is elected leader", "three of five have K", "G stays"].map((words) =>
+      factsOf(slideWith(words)),
+    ),
+  );
+});
+
+test.each([
+  ["is elected leader", "host-2 in 3"],
+  ["elect host-3 in term 5", "host-2 in 3, host-3 in 5"],
+  ["That deposes host-2", "host-3 in 5"],
+  ["as the leader of term 9", "host-1 in 11, host-4 in 9"],
+  ["one leader again", "host-1 in 11"],
+  ["That newer term deposes host-1", ""],
+  ["elect host-2 in term 15", "host-2 in 15"],
+])("the picture of “%s” has the leaders “%s”", (words, leaders) => {
+  expect(factsOf(slideWith(words)).leaders).toBe(leaders);
+});
+
+test("a slide that tells of an election counts no copies", () => {
+  const elections = screens.map(stepOf).filter(({ write }) => write?.phase === "elected");
+  expect(elections.map(({ tallies }) => tallies)).toEqual([[], [], []]);
+});
+
+test("no ring refills between the crash and the votes", () => {
+  const shares = chapterOf("A crash")
+    .slice(0, 4)
+    .map((screen) => {
+      const { cluster, at, race, timers = whole.live.timers } = stepOf(screen);
+      const followers = [...cluster.nodes.values()].filter(({ commonName }) =>
+        /[245]/.test(commonName),
+      );
+      return followers.map((node) => {
+        const { endsAt = NaN, timeoutMs = NaN } = timers?.timerAt(node, cluster, at) ?? {};
+        return (race?.timers.get(node.uuid)?.leftMs ?? endsAt - at) / timeoutMs;
+      });
+    });
+
+  expect(shares.flat()).toHaveLength(12);
+  for (const [n, later] of shares.slice(1).entries()) {
+    for (const [member, share] of later.entries())
+      expect(share).toBeLessThanOrEqual(shares[n]![member]!);
+  }
+});
+
+test.each([
+  { width: 819, height: 560 },
+  { width: 1_300, height: 880 },
+])("members keep their size within a chapter, on a stage of $width by $height", (size) => {
+  const layout = createLayout();
+  layout.resize(size);
+  const sizes = screens.map(({ replay, step }) => {
+    const state = { ...whole.store.getState(), slowMotion: { replay, step, isPlaying: false } };
+    layOut(layout, momentOf(state));
+    layout.tick(Infinity);
+    const { timers = whole.live.timers, write } = replay.steps[step]!;
+    return `${replay.title} ${layout.radius[0]} ${timers?.hasRings === true && !write}`;
+  });
+  expect(new Set(sizes).size).toBe(CHAPTERS.length);
 });
 
 test("each chapter begins just before the operator did what it says", () => {
@@ -85,36 +220,28 @@ test("each chapter begins just before the operator did what it says", () => {
     "kill host-5",
     "mount host-4",
   ];
-  const next = CHAPTERS.map(({ time }) =>
+  const next = CHAPTERS.filter(({ replay }) => replay !== undefined).map(({ time }) =>
     truth.find((line) => line.startsWith(time) && line.includes("ACT")),
   );
   expect(next.map((line) => /ACT (.*?)( \[|$)/.exec(line ?? "")?.[1])).toEqual(acts);
   expect(timeOf(/mkdir e on host-1 ended \[exit 1\]/)).toBe("18:17:23.748");
-});
-
-test("each chapter has one question, which the next click answers", () => {
-  const pairs = screens.flatMap(({ isQuestion, said }, n) =>
-    isQuestion ? `${said} ${screens[n + 1]?.said}` : [],
-  );
-  expect(pairs).toEqual([
-    expect.stringMatching(/three have K, of term 1\. Does host-1 commit it\? Yes/i),
-    expect.stringMatching(/voted in term 2\. May they vote again\? Yes/),
-    "Two writes at index 11. Which stays? G stays. W is overwritten: it was never committed.",
-    expect.stringMatching(/^Will host-5 accept\? Yes\. .*11 matches/),
-    expect.stringMatching(/^Will host-5 accept\? No\. .*term 11/),
-    expect.stringMatching(/^Three have Q, of term 11\. Does host-2 commit it\? No/),
-    expect.stringMatching(/^Will host-4 accept\? No\. Its log ends at 12/),
-  ]);
-});
-
-test("the late commit says who comes back, and why its leader changes", () => {
-  const first = screens.findIndex(({ said }) => said.endsWith("That is not a majority."));
-  expect(screens.slice(first + 1, first + 4).map(({ said }) => said)).toEqual([
-    "host-5 is back.",
-    "host-1 is deposed. host-5 answered it with the higher term 12.",
-    expect.stringMatching(/^host-2 \w+ term 15 with it/),
-  ]);
+  expect(timeOf(/leader term=4 /)).toBe("never");
   expect(timeOf(/host-1 stops-sending reply-term=12/, "18:17")).toMatch(/^18:17:35/);
+});
+
+test("each question is answered at the step, and in the way, that its replay proves", () => {
+  const scripted = screens.flatMap(({ isQuestion }, n) => (isQuestion ? screens[n + 1]! : []));
+  const proved = CHAPTERS.filter(({ replay }) => replay !== undefined).map((chapter) => {
+    const replay = findReplay(whole.live, chapter)!;
+    const [question] = findQuestions(replay);
+    return [
+      question?.answer.replace("the committed one", "g stays"),
+      replay.steps[question!.answeredIn]?.at,
+    ];
+  });
+  expect(
+    scripted.map((screen) => [screen.said.split(":")[0]?.toLowerCase(), stepOf(screen).at]),
+  ).toEqual(proved);
 });
 
 // The simulator's leaders append a no-op, so no generated lecture has this answer.
@@ -144,6 +271,65 @@ test("going back leads to the first slide, and answered questions don't come aga
   expect(look().said).toBe(screens.at(-1)?.said);
 });
 
+test("Esc holds the picture at a question, and the next click answers it", async () => {
+  const fresh = new LectureClicker(whole.store);
+  whole.store.getState().endSlowMotion();
+  stop();
+  stop = fresh.start();
+  await vi.dynamicImportSettled();
+
+  for (const screen of screens) {
+    if (screen.isQuestion) fresh.keys.leave();
+    expect(look().said).toBe(screen.said);
+    fresh.goOn();
+  }
+
+  fresh.keys.leave();
+  expect(whole.store.getState().slowMotion).toBeUndefined();
+});
+
+// 0.11.0 made these links. The sixth and the last two name steps that the clicker skips.
+test.each([
+  [
+    "write=10-1&step=1799172423526-yr31rc",
+    "A write",
+    "The leader adds it to its log, as entry 10.",
+  ],
+  ["election=1799172465350&step=1799172460760-vpj66r", "A crash", "host-3’s timer runs out first"],
+  ["write=11-3&step=1799172556795-1ijotww", "A cut", "elect host-3 in term 5"],
+  ["return=1799172750619&step=1799172750551-7gyl9j", "A restart", "The leader sends entry 12"],
+  ["return=1799172910642&step=1799172908888-iw6xzu", "An old leader", "No: host-5 is in term 11."],
+  ["write=13-11&step=1799173023879-153fboh", "No majority", "host-1 sends its entry to host-2."],
+  ["return=1799173129916&step=1799173128762-k1kec1", "Looking back", "names its last entry: 13"],
+  ["write=13-11&step=1799173129916-h0gzxc", "No majority", "It reaches four of five."],
+  ["election=1799172465350&step=1799172460802-1twcqkh", "A crash", "host-4 refuses host-5."],
+])("the link ?%s opens its step in “%s”", async (query, title, words) => {
+  whole.store.getState().endSlowMotion();
+  const href = `http://localhost/?sample=lecture&${query}`;
+  const { election, write, return: back, step } = readAddress(href);
+  const isLinked = (at = NaN) => Math.abs(start + at - Number(election)) < 50;
+  if (write !== undefined) {
+    watchWrite(whole.store, write, step);
+  } else if (back !== undefined) {
+    watchReturn(whole.store, findLinkedReturn(whole.live, Number(back), 50), step);
+  } else {
+    watchElection(
+      whole.store,
+      sessionElections(whole.live).find(({ to }) => isLinked(to)),
+      step,
+    );
+  }
+  await vi.dynamicImportSettled();
+
+  const { replay, said } = look();
+  expect([replay.title, said]).toEqual([
+    expect.stringContaining(title),
+    expect.stringContaining(words),
+  ]);
+  const names = nameSteps(singlesOf(replay.steps), linkClock(whole.live));
+  expect(query).toContain(`step=${names[unfoldedStepIndex(look()) ?? -1]}`);
+});
+
 const LOADING = "Loading the lecture…";
 
 function drawn({ worded, step }: ReturnType<typeof look>) {
@@ -152,7 +338,7 @@ function drawn({ worded, step }: ReturnType<typeof look>) {
   return { ...rest, nodes, title: worded.title, steps: worded.steps.length };
 }
 
-/** A lecture whose recording has been read just beyond the beginning of the second chapter. */
+/** A lecture whose recording has been read just beyond the leader's crash. */
 async function startEarly() {
   const page = newPage();
   const early = new LectureClicker(page.store);
@@ -162,9 +348,9 @@ async function startEarly() {
   return { page, early };
 }
 
-test("the first chapter is given while the rest is read, and a click beyond it is kept", async () => {
+test("the first chapters are given while the rest is read, and a click beyond them is kept", async () => {
   const { page, early } = await startEarly();
-  const second = screens.findIndex(({ replay }) => replay.title.includes("2 of 7"));
+  const second = screens.findIndex(({ replay }) => replay.title.includes("A crash"));
   for (const screen of screens.slice(0, second)) {
     expect(drawn(look(page))).toEqual(drawn(screen));
     early.goOn();
@@ -173,7 +359,9 @@ test("the first chapter is given while the rest is read, and a click beyond it i
   expect(page.store.getState().notice).toBe(LOADING);
 
   read(page);
-  await expect.poll(() => look(page).said, { timeout: 30_000 }).toBe("We kill the leader.");
+  await expect
+    .poll(() => look(page).said, { timeout: 30_000 })
+    .toContain("What if the leader fails?");
   expect(page.store.getState().notice).toBeUndefined();
 }, 120_000);
 
@@ -186,7 +374,7 @@ test("a link's step is the first to be shown, whatever is clicked while it loads
 
   read(page);
   watchWrite(page.store, { index: 11, term: 3 });
-  expect(look(page).replay.title).toBe("Recording, 3 of 7: A cut");
+  expect(look(page).replay.title).toBe("Recording, 4 of 9: A cut");
   expect(page.store.getState().notice).toBeUndefined();
 }, 120_000);
 

@@ -71,16 +71,18 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
   );
 
   const states = useSampled(liveStates);
-  useEffect(() => {
-    if (states !== undefined) send();
-  }, [states, send]);
   const isOnline = states !== undefined;
 
-  // Otherwise the script's writes would be stops without end.
+  // Otherwise the script's writes would be stops without end. This request comes first, since a
+  // busy page may take seconds for each.
   const waitsForClicker = useWaitsForClicker();
   useEffect(() => {
     if (isOnline && waitsForClicker) send({ action: "end-script" });
   }, [isOnline, waitsForClicker, send]);
+
+  useEffect(() => {
+    if (states !== undefined) send();
+  }, [states, send]);
 
   useLayoutEffect(() => {
     store.getState().setDemo(isOnline && choices ? { ...choices, send, lastPress } : undefined);

@@ -4,6 +4,7 @@ import { replaysIn, watchRun } from "../../../../tests/support/app/exporter-runs
 import { toldStep } from "../../../../tests/support/core/wins.ts";
 import { requireValue } from "../../../viewer/core/base/index.ts";
 import { foldAround, singlesOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
+import { findStep, linkClock } from "./step-links.ts";
 
 function told(name: string, election = 0) {
   const { live, cards } = watchRun(name);
@@ -47,6 +48,22 @@ test("card and slow motion name the reply that deposed the leader, after the req
   }
 });
 
+test("a link to the candidacy that once began a failed round opens that round", () => {
+  const url = new URL("pfsd-election.ndjson", import.meta.url);
+  const replay = requireValue(replaysIn(watchRun(url).live)[0]?.replay, "a replay");
+  const opened = (subject: string) => {
+    const place = foldAround(
+      replay,
+      findStep(replay.steps, { time: 0, subject }, linkClock(undefined)),
+    );
+    return place.replay.steps[place.step]?.headline;
+  };
+
+  expect(opened("j0x4b8")).toBe("Nobody wins term 2.");
+  expect(opened("1hlsam9")).toBe("Nobody wins term 2.");
+  expect(opened("115v4pr")).toBe("host-3 asks host-2 for its vote.");
+});
+
 test("every single step has its number in a link, folded or not", () => {
   const { replay, sentences } = told("pfsd-split-merged");
   expect(sentences[0]).toContain("host-1 is cut off from the majority.");
@@ -54,10 +71,14 @@ test("every single step has its number in a link, folded or not", () => {
   for (const [index, single] of replay.steps.entries()) {
     const place = foldAround(replay, index);
     const shown = place.replay.steps[place.step];
-    // A request that begins with a timeout stands for that and for its candidacy.
+    // A step that begins with a timeout, or with answers, also stands for the candidacy after that.
     const within = index - (unfoldedStepIndex(place) ?? NaN);
     expect(singlesOf(shown ? [shown] : [])[within]).toBe(single);
-    expect(within).toBeLessThanOrEqual(shown?.parts?.[0]?.timedOut ? 1 : 0);
+    const skipped = shown?.parts?.slice(0, within) ?? [];
+    const isCandidacy = single.changes[0]?.status === "candidate";
+    expect(
+      skipped.filter(({ timedOut, kind }) => !timedOut && !(isCandidacy && kind === "answer")),
+    ).toEqual([]);
   }
 
   const unfolded = toggleFolding(foldAround(replay, 0));
