@@ -217,6 +217,23 @@ test.describe("a frame of another site", () => {
     await expectKeysBack(page, frame);
   });
 
+  test("hands them back on an Esc at the lecture's question, which stays", async ({
+    page,
+    site,
+  }) => {
+    test.slow();
+    const { frame } = await open(page, site, "?embed&sample=lecture&write=11-3&step=5");
+    const sentence = frame.locator(".step-sentence");
+    await expect(sentence).toContainText("host-4 refuses", { timeout: 120_000 });
+    await sentence.click();
+    await page.keyboard.press("PageDown");
+    await expect(sentence).toContainText("Which stays?");
+
+    await page.keyboard.press("Escape");
+    await expectKeysBack(page, frame);
+    await expect(sentence).toContainText("Which stays?");
+  });
+
   test("a live cluster has no next step, and hands them back", async ({ page, site, exporter }) => {
     const { frame } = await open(page, site, `?embed&exporter=127.0.0.1:${exporter.port}`);
     await frame.locator(".question .primary").click();

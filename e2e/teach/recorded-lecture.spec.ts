@@ -116,6 +116,10 @@ test("a reload keeps any slide, and Home and End go to the lecture's ends", asyn
   expect(await widthOfGraph()).toBeCloseTo(width ?? 0);
   await expect(page).not.toHaveURL(/write=|step=/);
 
+  // The next chapter lies only a second further on, and its write must not wait as a stop.
+  await clickUntil(page, "three of five have K");
+  await expect(page.getByText(/^Next: /)).toHaveCount(0);
+
   await page.keyboard.press("End");
   await expect(sentence(page)).toContainText("the end of the recorded lecture", READING);
   await page.reload();

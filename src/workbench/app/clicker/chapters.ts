@@ -82,7 +82,7 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         says: [
-          "Each follower has a timer: the dark ring around it.",
+          "Each follower has a timer: the thin ring around it.",
           "It drains, and each heartbeat refills it. It may run out anywhere in its dashed part.",
         ],
         shows: ["roles", "heartbeats", "timers"],
@@ -140,8 +140,8 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         step: ["sent"],
         says: [
-          "The leader counts the copies of K, with a square for each server.",
-          "It waits for a majority: more than half, so three of five. The black mark points there.",
+          "The leader waits until a majority has K: more than half.",
+          "That is three of five. Its squares count the copies, and the wedge marks the third.",
         ],
         shows: [...GRAPH, "log", "copies"],
       },
@@ -253,7 +253,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         step: ["elected"],
         says: [
-          "The other four miss its heartbeats, and elect host-3 in term 5.",
+          "Without heartbeats, the other four elect host-3 in term 5.",
           "(Nobody won term 4.) host-2 hears nothing of that, and still acts as leader.",
         ],
       },

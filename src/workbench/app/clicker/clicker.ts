@@ -74,6 +74,11 @@ export class Clicker {
     this.#quiz ??= loaded && new loaded.Quiz(this.#store);
   }
 
+  /** Begins to look anew, so that nothing which a seek has passed becomes a stop. */
+  protected forgetStops(): void {
+    this.#finder = undefined;
+  }
+
   /** Looks for new stops. `wall` is the real time. */
   #look(wall: number): void {
     const { session, time, slowMotion, isSharing } = this.#store.getState();

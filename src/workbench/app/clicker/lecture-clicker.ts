@@ -214,6 +214,7 @@ export class LectureClicker extends Clicker {
     this.#place = place;
     session?.playhead?.pause();
     session?.playhead?.seek(replay.steps.at(-1)?.at ?? session.liveTime());
+    this.forgetStops();
     startSlowMotion({ replay, step: place.step, isPlaying: false });
   }
 }

@@ -130,7 +130,7 @@ test.each([
   ["leader", "One server is the leader"],
   ["follower", "The blue ones are its followers"],
   ["heartbeat", "These messages tell"],
-  ["timer", "the dark ring"],
+  ["timer", "the thin ring"],
   ["term", "numbered terms"],
   ["log", "a row of changes"],
   ["entr", "called entries"],
@@ -189,8 +189,9 @@ test("no ring refills between the crash and the votes", () => {
 
   expect(shares.flat()).toHaveLength(12);
   for (const [n, later] of shares.slice(1).entries()) {
-    for (const [member, share] of later.entries())
+    for (const [member, share] of later.entries()) {
       expect(share).toBeLessThanOrEqual(shares[n]![member]!);
+    }
   }
 });
 
