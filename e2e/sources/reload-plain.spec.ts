@@ -192,7 +192,7 @@ test("a projector says only for a moment that another cluster answers", async ({
 }) => {
   await cluster.open(page);
   await cluster.elect(page);
-  await page.keyboard.press("p");
+  await page.keyboard.press("Shift+P");
   await expect(page.locator(".on-projector")).toBeVisible();
   await cluster.replace();
 

@@ -406,7 +406,7 @@ export const CHAPTERS: readonly Chapter[] = [
         step: ["committed"],
         says: [
           "All five are back, and we send write M.",
-          "It is of term 15, so a majority commits it, and Q along with it.",
+          "M is of term 15. Once a majority has it, the leader commits it, and Q along with it.",
         ],
         shows: LOGS,
       },
@@ -426,10 +426,12 @@ export const CHAPTERS: readonly Chapter[] = [
     replay: "return",
     shows: LOGS,
     slides: [
-      { says: ["Let’s go back a minute, to when host-4 was still down.", "How did it get Q?"] },
       {
         step: ["lacks"],
-        says: ["We restart host-4.", "The new leader doesn’t know how long host-4’s log is."],
+        says: [
+          "Let’s go back a minute, to host-4’s restart. How did it get Q?",
+          "The new leader doesn’t know how long host-4’s log is.",
+        ],
       },
       {
         step: ["checks"],
