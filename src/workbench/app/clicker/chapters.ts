@@ -22,7 +22,7 @@ export type Part =
   | "overwritten";
 
 /** A step of a replay: the phase of its write or return, or else its kind. */
-export type StepName = ReturnView["phase"] | WriteView["phase"] | ReplayStep["kind"];
+type StepName = ReturnView["phase"] | WriteView["phase"] | ReplayStep["kind"];
 
 export interface Slide {
   readonly says: readonly [headline: string, explanation?: string];
