@@ -11,11 +11,10 @@ import { type ConsistentCut, earliest, latest } from "./consistent-cut.ts";
 import { type DrawnMember, drawMember } from "./drawn-member.ts";
 import type { SlideSource } from "./slide-source.ts";
 
-/** Something that a majority must show. A member of which it is unknown counts as showing it. */
-interface Cause {
-  readonly isShownBy: (member: DrawnMember) => boolean;
-  readonly isIn: (evidence: Evidence) => boolean;
-}
+/** Whether a member has yet to show a cause of what is drawn, and does so in this evidence. */
+type Need = (member: DrawnMember, evidence: Evidence) => boolean;
+
+type MajorityTest = (test: (member: DrawnMember) => boolean) => boolean;
 
 /** Returns the members of the closed cut, by uuid. */
 export function closeCut(
@@ -32,47 +31,60 @@ export function closeCut(
     members.set(uuid, drawMember(node, positions.get(uuid) ?? moment, evidence, source));
   }
 
-  let missing = findMissingCauses([...members.values()]);
+  let needs = findNeeds([...members.values()]);
   for (const next of evidence) {
     const drawn = members.get(next.member);
     if (drawn === undefined || next.order <= drawn.position.order) continue;
-    if (!missing.some(({ isShownBy, isIn }) => !isShownBy(drawn) && isIn(next))) continue;
+    if (!needs.some((need) => need(drawn, next))) continue;
 
     const position = { ...drawn.position, at: next.at, order: next.order };
     members.set(next.member, drawMember(drawn.node, position, evidence, source));
-    missing = findMissingCauses([...members.values()]);
+    needs = findNeeds([...members.values()]);
   }
 
   return members;
 }
 
-function findMissingCauses(members: readonly DrawnMember[]): readonly Cause[] {
+function findNeeds(members: readonly DrawnMember[]): readonly Need[] {
   const voters = members.filter(({ node }) => node.isDescribed && !isLearner(node));
-  return members
-    .flatMap((member) => [votesFor(member), copiesFor(member)])
-    .filter((cause) => cause !== undefined)
-    .filter(({ isShownBy }) => 2 * voters.filter(isShownBy).length <= voters.length);
+  const isMajority: MajorityTest = (test) => 2 * voters.filter(test).length > voters.length;
+  return members.flatMap((member) => [
+    ...findVotesNeeded(member, isMajority),
+    ...findCopiesNeeded(member, isMajority),
+  ]);
 }
 
-/** A leader's voters have reached its term. */
-function votesFor({ node }: DrawnMember): Cause | undefined {
+/**
+ * A leader's voters have reached its term. Those beyond a majority are known by a report that follows
+ * the win at once, and has no new entry. An old leader learns of that term in a step of its own.
+ */
+function findVotesNeeded({ node }: DrawnMember, isMajority: MajorityTest): readonly Need[] {
   const term = node.raft?.term;
-  if (!isLeading(node) || term === undefined) return undefined;
-  return {
-    isShownBy: (voter) => (voter.node.raft?.term ?? term) >= term,
-    isIn: (evidence) => evidence.term >= term,
-  };
+  if (!isLeading(node) || term === undefined) return [];
+
+  const hasTerm = (member: DrawnMember): boolean => (member.node.raft?.term ?? term) >= term;
+  const isShort = !isMajority(hasTerm);
+  const promptUntil = (node.changedAt ?? -Infinity) + LATE_REPORT_MS;
+  return [
+    (member, evidence) =>
+      !hasTerm(member) &&
+      !isLeading(member.node) &&
+      evidence.term >= term &&
+      (isShort || (evidence.at <= promptUntil && evidence.lastIndex === member.log?.lastIndex)),
+  ];
 }
 
 /** The last entry that a member knows to be committed has its copies. */
-function copiesFor({ log }: DrawnMember): Cause | undefined {
+function findCopiesNeeded({ log }: DrawnMember, isMajority: MajorityTest): readonly Need[] {
   const index = log?.commitIndex;
-  if (!log || !index) return undefined;
-  const term = termInRuns(log.runs, index);
-  return {
-    isShownBy: ({ log: own }) =>
-      own === undefined ||
-      (own.lastIndex >= index && (termInRuns(own.runs, index) ?? Infinity) >= (term ?? 0)),
-    isIn: (evidence) => evidence.lastIndex >= index && evidence.term >= (term ?? 0),
-  };
+  if (!log || !index) return [];
+
+  const term = termInRuns(log.runs, index) ?? 0;
+  const hasCopy = ({ log: own }: DrawnMember): boolean =>
+    own === undefined || (own.lastIndex >= index && (termInRuns(own.runs, index) ?? term) >= term);
+  if (isMajority(hasCopy)) return [];
+
+  return [
+    (member, evidence) => !hasCopy(member) && evidence.lastIndex >= index && evidence.term >= term,
+  ];
 }

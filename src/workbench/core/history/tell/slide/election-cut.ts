@@ -1,6 +1,6 @@
 /**
  * The cut of an election's step. Such a step has its roles from the votes, in causal order and also
- * where no log is reported. So each member is placed where it had the term that it is drawn with.
+ * where no log is reported. So each member is placed where it had its drawn role and term.
  */
 import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
 import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
@@ -27,6 +27,11 @@ export function cutOfElectionStep(step: ReplayStep, source: SlideSource): Consis
     } else if (order > moment.order && term === drawn) {
       if ((reported.get(member)?.raft?.term ?? drawn) < drawn) positions.set(member, evidence);
     }
+  }
+
+  for (const { uuid, changedAt = at } of step.cluster.nodes.values()) {
+    const isEarly = changedAt > (positions.get(uuid) ?? moment).at && changedAt > at;
+    if (isEarly) positions.set(uuid, history.momentAt(changedAt));
   }
 
   return { moment, positions };
