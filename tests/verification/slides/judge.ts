@@ -40,7 +40,10 @@ export function judgeOffer(offer: Offer, source: string, page: Page, truth?: Tru
     where: `${source}; ${linkOf(replay)}`,
     isStop,
     slides: slides.length,
-    faults: findFaults(slides, truth),
+    // The pictures of a lecture's summary don't follow each other.
+    faults: (replay.type === "stills" ? slides.map((each) => [each]) : [slides]).flatMap((some) =>
+      findFaults(some, truth),
+    ),
   };
 }
 

@@ -64,7 +64,7 @@ export async function main(args: readonly string[], { ownUrl: bundle }: Launcher
 
   const whole: readonly Part[] = [
     { name: `${seed} --length ${length}`, verdicts: () => pressEvery(bundle, seed, length) },
-    { name: `${seed} --runs ${runs}`, verdicts: of(random), mayBreak: true },
+    { name: `${seed} --runs ${runs}`, verdicts: of(random) },
     { name: "the recorded lecture", verdicts: of([{ recording: LECTURE }]) },
     { name: "other recordings", verdicts: of(others), mayBreak: true },
   ];

@@ -195,8 +195,9 @@ export const SCREEN_LAWS: Readonly<Record<string, Law>> = {
       }
 
       const numbers = [was, now].map(({ value }) => Number(value?.slice(4)));
-      if (numbers[1]! < numbers[0]! && !isRetried(now.value, slide.table))
+      if (numbers[1]! < numbers[0]! && !isRetried(now.value, slide.table)) {
         yield `${now.name}'s value goes back`;
+      }
     }
 
     for (const was of before?.table ?? []) {

@@ -12,7 +12,7 @@ export interface ValueInput {
   readonly cluster: Cluster;
   readonly layout: Layout;
   readonly step?: ShownStep | undefined;
-  /** The values and requests at the time of `step`, whose own cluster only follows the roles. */
+  /** The values and requests at the time of `step`, whose own cluster may have only the roles. */
   readonly stepReports?: Cluster | undefined;
 }
 

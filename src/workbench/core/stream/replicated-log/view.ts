@@ -65,6 +65,8 @@ export interface Standing {
 export interface Evidence extends MemberMoment {
   readonly term: number;
   readonly lastIndex: number;
+  /** No entry up to there has a later term. */
+  readonly lastTerm: number;
   /** Set for a message. A leader sends calls, and a follower accepts them. */
   readonly role?: "leader" | "follower";
 }

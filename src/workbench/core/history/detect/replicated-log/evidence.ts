@@ -17,17 +17,17 @@ export function evidenceBetween(tape: LogTape, from: Instant, to: Instant): read
 function evidenceOf(fact: ReplicationFact, order: number): Evidence | undefined {
   const moment = { at: fact.at, ts: fact.ts, order };
   if (fact.type === "report") {
-    const { term = 0, lastLogIndex: lastIndex = 0 } = fact.raft;
-    return { ...moment, member: fact.member, term, lastIndex };
+    const { term = 0, lastLogIndex: lastIndex = 0, lastLogTerm: lastTerm = term } = fact.raft;
+    return { ...moment, member: fact.member, term, lastIndex, lastTerm };
   }
 
   // A loss may be reported long after the call was sent.
   if (fact.type === "call" && !fact.withdraws) {
     const { leader: member, term, last: lastIndex } = fact;
-    return { ...moment, member, role: "leader", term, lastIndex };
+    return { ...moment, member, role: "leader", term, lastIndex, lastTerm: term };
   }
 
   if (fact.type !== "reply" || fact.matched === undefined) return undefined;
   const { member, term, matched: lastIndex } = fact;
-  return { ...moment, member, role: "follower", term, lastIndex };
+  return { ...moment, member, role: "follower", term, lastIndex, lastTerm: term };
 }

@@ -66,8 +66,9 @@ function isHeld({ index = 0, term = 0 }: ClientRequest, { members }: ReplicatedL
 function asDrawn(request: ClientRequest, logs: ReplicatedLogs, mark: number): ClientRequest {
   const { answer, outcome, ...asked } = request;
   const { kind, index, term } = asked;
-  if (kind !== "write" || index === undefined || term === undefined || logs.members.size === 0)
+  if (kind !== "write" || index === undefined || term === undefined || logs.members.size === 0) {
     return request;
+  }
 
   const winner = termInRuns(logs.committed, index);
   const isEarly = answer === "ok" && (winner !== term || mark < index);
@@ -77,7 +78,8 @@ function asDrawn(request: ClientRequest, logs: ReplicatedLogs, mark: number): Cl
   if (winner === term) return { ...asked, ...told, outcome: isOpen ? "committed" : outcome };
   const end = logs.committed.at(-1);
   const isUndecided = end !== undefined && end.last < index && end.term <= term;
-  if (isHeld(request, logs) || (isUndecided && outcome === "lost"))
+  if (isHeld(request, logs) || (isUndecided && outcome === "lost")) {
     return { ...asked, ...told, outcome: "uncommitted" };
+  }
   return winner !== undefined && isOpen ? { ...request, outcome: "lost" } : request;
 }

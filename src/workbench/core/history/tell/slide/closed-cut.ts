@@ -1,7 +1,7 @@
 /**
  * Closes a cut, so that it shows no effect without its cause. Members report by themselves, so a
  * leader or a commit may be reported before the majority that made it. That majority is moved on to
- * its next reports.
+ * its next reports. A member whose term or log is unknown counts towards it.
  */
 import { instant } from "../../../../../viewer/core/base/index.ts";
 import { isLeading, isLearner } from "../../../../../viewer/core/cluster/index.ts";
@@ -56,7 +56,7 @@ function findNeeds(members: readonly DrawnMember[]): readonly Need[] {
 
 /**
  * A leader's voters have reached its term. Those beyond a majority are known by a report that follows
- * the win at once, and has no new entry. An old leader learns of that term in a step of its own.
+ * the win at once, and has no entry of that term. An old leader learns of that term in a step of its own.
  */
 function findVotesNeeded({ node }: DrawnMember, isMajority: MajorityTest): readonly Need[] {
   const term = node.raft?.term;
@@ -70,7 +70,7 @@ function findVotesNeeded({ node }: DrawnMember, isMajority: MajorityTest): reado
       !hasTerm(member) &&
       !isLeading(member.node) &&
       evidence.term >= term &&
-      (isShort || (evidence.at <= promptUntil && evidence.lastIndex === member.log?.lastIndex)),
+      (isShort || (evidence.at <= promptUntil && evidence.lastTerm < term)),
   ];
 }
 
@@ -85,6 +85,7 @@ function findCopiesNeeded({ log }: DrawnMember, isMajority: MajorityTest): reado
   if (isMajority(hasCopy)) return [];
 
   return [
-    (member, evidence) => !hasCopy(member) && evidence.lastIndex >= index && evidence.term >= term,
+    (member, evidence) =>
+      !hasCopy(member) && evidence.lastIndex >= index && evidence.lastTerm >= term,
   ];
 }

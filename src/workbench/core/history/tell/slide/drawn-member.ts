@@ -69,8 +69,9 @@ function provedBy(
   if (term !== reportedTerm) return term > reportedTerm ? { role, term } : undefined;
 
   // What was sent just before a crash may be reported after it.
-  if (isAway(node))
+  if (isAway(node)) {
     return at > (node.changedAt ?? at) + LATE_REPORT_MS ? { role, term } : undefined;
+  }
   const hasLost = role === "follower" && !habits.staysCandidate;
   return node.role === "candidate" && (hasLost || role === "leader") ? { role, term } : undefined;
 }

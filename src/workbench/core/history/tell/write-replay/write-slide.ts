@@ -6,7 +6,7 @@ import { type ConsistentCut, type Slide, type SlideSource, slideAt } from "../sl
 import type { Told } from "./write-cut.ts";
 
 export interface WriteSlide extends Slide {
-  /** Those that were told to have the entry, and any other whose drawn log has it. */
+  /** The members that have the entry: by their drawn logs or, where those don't say, as told. */
   readonly holders: readonly string[];
 }
 
@@ -26,7 +26,9 @@ export function drawWrite(
   const holders = new Set(told.holders);
   for (const [member, log] of members) {
     members.set(member, { ...log, incomingIndex: told.awaiting.has(member) ? index : 0 });
-    if (termInRuns(log.runs, index) === term) holders.add(member);
+    const held = termInRuns(log.runs, index);
+    if (held === term) holders.add(member);
+    else if (held !== undefined) holders.delete(member);
   }
 
   return { cluster, logs: { ...logs, members, names }, holders: [...holders] };
