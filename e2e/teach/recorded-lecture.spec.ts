@@ -10,7 +10,7 @@ import { expect, test } from "../support/fixtures.ts";
 test.use({ viewport: { width: 1_280, height: 720 } });
 
 const CLASSROOM = pathToFileURL("dist/raftglass-classroom.html").href;
-const FIRST = "Raft keeps the same data on several servers";
+const FIRST = "One server can crash, so we keep our files on five";
 /** A link to a chapter waits until the whole recording has been read. */
 const READING = { timeout: 120_000 };
 

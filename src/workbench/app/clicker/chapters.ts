@@ -62,8 +62,8 @@ export const CHAPTERS: readonly Chapter[] = [
     slides: [
       {
         says: [
-          "Raft keeps the same data on several servers, even if some fail.",
-          "We recorded five real ones, which share files with the program pfsd. Press › to go on.",
+          "One server can crash, so we keep our files on five: a cluster.",
+          "Raft is the set of rules that keeps them alike. We recorded real ones. Press › to go on.",
         ],
       },
       {
@@ -83,7 +83,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         says: [
           "Each follower has a timer: the thin ring around it.",
-          "It drains, and each heartbeat refills it. It may run out anywhere in its dashed part.",
+          "Each heartbeat refills it. If it drains away, the follower takes the leader for dead.",
         ],
         shows: ["roles", "heartbeats", "timers"],
       },
@@ -97,7 +97,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         says: [
           "Each server keeps a log: a row of changes, called entries.",
-          "The index on top numbers them. All five hold entries 1 to 9, which were made in term 1.",
+          "The index on top numbers them. The 1 says that entries 1 to 9 were made in term 1.",
         ],
         shows: [...GRAPH, "heartbeats", "timers", "log"],
       },
@@ -133,7 +133,7 @@ export const CHAPTERS: readonly Chapter[] = [
         step: ["sent"],
         says: [
           "The leader sends the entry to its followers.",
-          "A blue dot in a log means that the entry is on its way.",
+          "A blue mark in a log means that the entry is on its way.",
         ],
         shows: [...GRAPH, "log"],
       },
@@ -150,7 +150,7 @@ export const CHAPTERS: readonly Chapter[] = [
         step: ["committed"],
         says: [
           "Yes: with the leader’s own copy, three of five have K.",
-          "So the leader commits the entry, which makes it final. Its cell is filled in.",
+          "The dashed arrows are answers. The leader commits K: it is final, and drawn filled in.",
         ],
         shows: [...GRAPH, "log", "copies"],
       },
@@ -181,7 +181,12 @@ export const CHAPTERS: readonly Chapter[] = [
     replay: "election",
     shows: [...GRAPH, "timers"],
     slides: [
-      { says: ["What if the leader fails?", "We are about to crash host-1. Watch the timers."] },
+      {
+        says: [
+          "What if the leader fails?",
+          "We are about to crash host-1. A timer may run out anywhere in its dashed part.",
+        ],
+      },
       {
         step: ["role"],
         says: ["host-1 is down, so its heartbeats stop.", "Nothing refills the timers now."],
@@ -189,8 +194,8 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         step: ["role", 1],
         says: [
-          "host-3’s timer runs out first, just before host-5’s.",
-          "Each timer has a random length, from 3 to 6 seconds.",
+          "host-3’s timer runs out first, a split second before host-5’s.",
+          "Timers are random, from 3 to 6 seconds, so that they seldom run out together.",
         ],
       },
       {
@@ -203,14 +208,14 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         step: ["role", 3],
         says: [
-          "Nobody wins term 2: all four time out, and vote for themselves.",
-          "In Raft, host-3 could have won. But pfsd’s followers don’t vote while their timers run.",
+          "An election can fail: here all four end up voting for themselves.",
+          "Our servers’ program, pfsd, gives no vote while a timer runs. Nobody wins term 2.",
         ],
       },
       {
         step: ["role", 4],
         says: [
-          "host-2’s timer is the next to run out.",
+          "Each candidate waits for a random time, and host-2’s is the shortest.",
           "It starts term 3, and asks for votes again.",
         ],
       },
@@ -300,7 +305,13 @@ export const CHAPTERS: readonly Chapter[] = [
           "We have crashed host-5, and it has missed write H.",
         ],
       },
-      { step: ["lacks"], says: ["We restart host-5.", "It has kept its log, but lacks entry 12."] },
+      {
+        step: ["lacks"],
+        says: [
+          "We restart host-5.",
+          "It has kept its log, but not its green line. It lacks entry 12.",
+        ],
+      },
       {
         step: ["checks"],
         says: [
@@ -323,7 +334,7 @@ export const CHAPTERS: readonly Chapter[] = [
     slides: [
       {
         says: [
-          "Later, host-4 leads term 9, and we freeze it.",
+          "Later, host-4 leads term 9, and we pause its program.",
           "The others can’t reach it, so they elect host-1, in term 11.",
         ],
       },
@@ -331,7 +342,7 @@ export const CHAPTERS: readonly Chapter[] = [
         step: ["claims"],
         says: [
           "We let host-4 run again.",
-          "It has noticed nothing, and calls host-5 as the leader of term 9.",
+          "It still takes itself for the leader of term 9, and sends a heartbeat to host-5.",
         ],
       },
       {
@@ -374,7 +385,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         step: ["elected", 1],
         says: [
-          "We restart host-5. Its timer runs out, and it starts term 12.",
+          "We restart host-5. It hears no heartbeat in time, and starts term 12.",
           "That newer term deposes host-1.",
         ],
         shows: LOGS,
@@ -382,16 +393,16 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         step: ["elected", 2],
         says: [
-          "The three that run are a majority, and elect host-2 in term 15.",
-          "Q is still in its log, and still not committed.",
+          "After three failed elections, the three that run elect host-2.",
+          "That is term 15. Q is still in its log, and still not committed.",
         ],
         shows: LOGS,
       },
       {
         step: ["stored", 1],
         says: [
-          "host-2 sends Q to host-5.",
-          "Three of five now have it. Q was made in term 11, though pfsd writes 15 on the new copy.",
+          "host-2 has sent Q to host-5, which stores it.",
+          "Three of five now have Q, which was made in term 11.",
         ],
       },
       {
@@ -399,7 +410,7 @@ export const CHAPTERS: readonly Chapter[] = [
         step: ["stored", 1],
         says: [
           "No: a majority is enough only for an entry of the leader’s own term.",
-          "An older entry must wait until a new one is committed after it.",
+          "A later leader might still overwrite an older one, until a new entry is committed after it.",
         ],
       },
       {
@@ -413,8 +424,8 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         step: ["applied"],
         says: [
-          "All five carry out Q, though we had given up on it.",
-          "We got an error after 20 seconds. A write that seems to have failed may still be committed.",
+          "All five carry out Q, minutes after we asked for it.",
+          "We had got an error long before. A write that seems to have failed may still succeed.",
         ],
         shows: LOGS,
       },

@@ -137,7 +137,7 @@ test.each([
   ["index", "numbers them"],
   ["write", "is called a write"],
   ["majority", "more than half"],
-  ["commit", "which makes it final"],
+  ["commit", "it is final"],
   ["candidate", "(a diamond)"],
   ["vote", "It asks for votes"],
   ["depose", "stops leading"],
@@ -160,10 +160,10 @@ test.each([
   ["is elected leader", "host-2 in 3"],
   ["elect host-3 in term 5", "host-2 in 3, host-3 in 5"],
   ["That deposes host-2", "host-3 in 5"],
-  ["as the leader of term 9", "host-1 in 11, host-4 in 9"],
+  ["for the leader of term 9", "host-1 in 11, host-4 in 9"],
   ["one leader again", "host-1 in 11"],
   ["That newer term deposes host-1", ""],
-  ["elect host-2 in term 15", "host-2 in 15"],
+  ["the three that run elect host-2", "host-2 in 15"],
 ])("the picture of “%s” has the leaders “%s”", (words, leaders) => {
   expect(factsOf(slideWith(words)).leaders).toBe(leaders);
 });

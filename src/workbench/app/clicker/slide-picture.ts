@@ -2,7 +2,11 @@
 import type { Cluster, ClusterNode } from "../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../viewer/core/event-log/index.ts";
 import type { StepMessage } from "../../../viewer/core/picture/overlays/index.ts";
-import type { ReplayStep, SlidePart } from "../../core/history/tell/election-replay/index.ts";
+import type {
+  ReplayStep,
+  SlidePart,
+  WriteView,
+} from "../../core/history/tell/election-replay/index.ts";
 import type { Session } from "../store/index.ts";
 import type { Chapter, Part, Slide } from "./chapters.ts";
 import { NO_RINGS, ROOM_FOR_RINGS, timersAfterRace } from "./slide-timers.ts";
@@ -43,6 +47,7 @@ export function drawSlides(
       ...(asked !== undefined && { asked }),
       ...(timers && { timers }),
       ...(shows.includes("heartbeats") && { messages: findHeartbeats(session.fullEventLog, step) }),
+      ...(step.write && { write: withOneTermEach(step.write) }),
       ...(step.write && !shows.includes("copies") && { tallies: [] }),
       // A step's second slide has no link of its own.
       ...(earlier.includes(step) && { parts: [] }),
@@ -74,6 +79,14 @@ function keepKnown(cluster: Cluster, shows: readonly Part[]): Cluster {
     ...cluster,
     nodes: new Map([...cluster.nodes].map(([uuid, node]) => [uuid, plain(node)])),
   };
+}
+
+/** The class is told that a cell has the term in which its entry was made, whatever pfsd calls a copy. */
+function withOneTermEach(write: WriteView): WriteView {
+  const members = [...write.logs.members].map(
+    ([uuid, { labels: _, ...log }]) => [uuid, log] as const,
+  );
+  return { ...write, logs: { ...write.logs, members: new Map(members) } };
 }
 
 /** The last heartbeat that each follower had got by the step. */
