@@ -26,6 +26,16 @@ describe.each<Habits>([{}, { current: "ash" }, { reply: "ack" }])("with %j", (ha
     expect(uncalled(habits, ["elm"], 400, 13_000).status().code).toBe(3);
   });
 
+  it.each([0, 3_000])("lets one that is down from %i ms answer after its return", (diesAt) => {
+    const backAt = (until: number) =>
+      uncalled(habits, ["elm"], diesAt, until)
+        .says(diesAt, "elm", "inactive")
+        .says(20_000, "elm", "follower");
+    expect(backAt(21_000).status().isCalm).toBe(true);
+    expect(backAt(32_000).status().sentence).toContain("elm");
+    expect(backAt(32_000).status().isCalm).toBe(false);
+  });
+
   it("doubts nobody if all answer", () => {
     expect(uncalled(habits, []).status().code).toBe(0);
   });
