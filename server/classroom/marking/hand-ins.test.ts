@@ -255,6 +255,7 @@ test.each([
     "with the subject first",
     raw(TOM, "hw", `Tárgy: hw\nDátum: 9:05\nFeladó: Ann Lee\n <a@b.hu>\n\n${URL}`),
   ],
+  ["between two forms", raw(TOM, "WG: hw", `Phone: 555 0100\n${GERMAN}\nName: Ann\n\n${URL}`)],
   ["in HTML", raw(TOM, "FW: hw", IN_HTML, "text/html")],
   ["in quoted HTML", raw(TOM, "Fwd: hw", `<blockquote>${IN_HTML}</blockquote>`, "text/html")],
 ])("a forward %s names both people, and credits neither", async (_, mail) => {
@@ -282,6 +283,18 @@ test.each([
   ["her link in an answer", quoted(`From: course@example.org\n\nNo.\n${quoted(URL)}`)],
 ])("a reply stays its sender's with %s", async (_, body) => {
   expect(await read(raw(ANN, "Re: hw", body))).toEqual(["Ann Lee"]);
+});
+
+test.each([
+  "Student ID: 12345\nEmail: lee@home.example",
+  "Course: Distributed Systems\nName: Ann Lee",
+  "Name: Ann Marie Lee\nGroup: Tue 10:15",
+  "Partner: Bob Ray <bob@example.org>\nGroup: 3",
+  "Kurs: Verteilte Systeme\nName: Ann Lee\nMatrikelnummer: 12345",
+])("the form %j is no forward, whatever the subject", async (form) => {
+  for (const subject of ["hw", "Lab: Raft", "AW: hw"]) {
+    expect(await read(raw(ANN, subject, `${form}\n\n${URL}`))).toEqual(["Ann Lee"]);
+  }
 });
 
 test("a quoted link belongs to its quoted header", async () => {

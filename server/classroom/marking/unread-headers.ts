@@ -15,6 +15,9 @@ export interface Envelope {
 
 /** As in "Von: Ann", "> *From:* Ann" or "De : Ann". */
 const HEADER_LIKE = /^[>\s*_]*\p{L}[\p{L}\p{M} .-]{0,24}[*_\s]*[:：](?!\/\/)[*_\s]*(.*)$/u;
+/** A field of a form or a signature, as in "Student ID: 42". No language names a header so. */
+const FIELD =
+  /^[^:：]*(?:name|\bnom|mail|phone|\btel|student|matri[ck]|\bid\b|course|kurs|gro?up|partner|exercise)/i;
 /** A subject such as "WG: exercise". Each language has its own prefix, but a reply's is often "Re". */
 const PREFIXED = /^(?:\s*\[[^\]]*\])*\s*(?!re:)\p{L}{1,6} ?[:：]\s*(.*)/iu;
 const TIME_OF_DAY = /\b\d{1,2}:\d\d\b/;
@@ -75,7 +78,7 @@ function valuesOfBlock(lines: readonly LinkedLine[], first: number): readonly st
 }
 
 function valueIn(line: LinkedLine | undefined): string | undefined {
-  if (line === undefined || line.links.length > 0) return undefined;
+  if (line === undefined || line.links.length > 0 || FIELD.test(line.text)) return undefined;
   // A line that ends with its colon introduces something.
   return HEADER_LIKE.exec(line.text)?.[1]?.trim() || undefined;
 }
