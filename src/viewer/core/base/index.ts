@@ -1,4 +1,13 @@
-export { type Duration, type Instant, START, duration, instant, later, since } from "./instant.ts";
+export {
+  type Duration,
+  type Instant,
+  JUST_MS,
+  START,
+  duration,
+  instant,
+  later,
+  since,
+} from "./instant.ts";
 export { type Result, assert, fail, ok, requireValue } from "./result.ts";
 export {
   type JsonObject,

@@ -10,6 +10,9 @@ export type Duration = number & { readonly [durationBrand]: true };
 
 export const START: Instant = 0 as Instant;
 
+/** Less than the difference between any two instants. */
+export const JUST_MS = 0.0005;
+
 export function instant(milliseconds: number): Instant {
   return milliseconds as Instant;
 }

@@ -2,7 +2,7 @@
  * Gives the drawn moment the entries that followers have stored, while their replies are yet to land.
  * Only a reply, or a later report, shows that a follower has an entry, but it had it before.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
+import { JUST_MS, type Instant, instant } from "../../../viewer/core/base/index.ts";
 import type { EventLog } from "../../../viewer/core/event-log/index.ts";
 import type { DrawnMoment } from "../../../viewer/core/picture/order/index.ts";
 import { LATE_REPORT_MS, electionKindOf } from "../../../viewer/core/protocol/index.ts";
@@ -11,9 +11,6 @@ import {
   type ReplicatedLogs,
   within,
 } from "../../core/stream/replicated-log/index.ts";
-
-/** Less than the difference between any two instants. */
-const MOMENT_MS = 0.0005;
 
 /** `whole` is the event log up to the true moment. */
 export function withStoredAhead(
@@ -53,7 +50,7 @@ function findEndOfAnswer(eventLog: EventLog, answer: number): Instant {
   for (let seq = answer + 1; seq < eventLog.next; seq += 1) {
     if (timeOf(seq) > answeredAt + LATE_REPORT_MS) break;
     const isCall = columns.target[eventLog.indexOf(seq)] === follower && eventLog.eventAt(seq);
-    if (isCall) return instant(Math.max(answeredAt, timeOf(seq) - MOMENT_MS));
+    if (isCall) return instant(Math.max(answeredAt, timeOf(seq) - JUST_MS));
   }
 
   return instant(answeredAt + LATE_REPORT_MS);

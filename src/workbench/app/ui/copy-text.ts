@@ -1,5 +1,6 @@
-/** Copies a text to the clipboard; false if the browser refuses. */
 import { moveFocus } from "../../../viewer/app/input/focus.ts";
+
+/** Copies a text to the clipboard; false if the browser refuses. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

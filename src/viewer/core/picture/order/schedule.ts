@@ -2,15 +2,13 @@
  * Keeps what has been decided about the drawn moment: when the packets of an election or a write
  * fly, and where the picture is held until they have landed.
  */
-import { type Instant, instant } from "../../base/index.ts";
+import { JUST_MS, type Instant, instant } from "../../base/index.ts";
 import type { RecordPlan } from "../arrows/index.ts";
 
 /** Nothing is drawn later than this after it happened. */
 export const MOST_BEHIND_MS = 3_000;
 /** The time between two things that are to be seen one after the other. */
 export const BEAT_MS = 150;
-/** Less than the difference between any two instants. */
-const MOMENT_MS = 0.0005;
 /** A record's plan is kept for this long, which is longer than its packet and label are in view. */
 const KEPT_MS = 10_000;
 
@@ -100,7 +98,7 @@ export class Schedule {
 
   /** Keeps the record, and all that follows it, out of the picture until then. */
   holdBefore(seq: number, at: number, until: number): void {
-    this.#hold({ next: seq, at: instant(at - MOMENT_MS), until }, at);
+    this.#hold({ next: seq, at: instant(at - JUST_MS), until }, at);
   }
 
   /** Keeps all that follows the record out of the picture until then. */
@@ -170,7 +168,7 @@ export class Schedule {
 
     // Messages that arrive together have one instant, and the members' logs go by instants. So an
     // earlier moment ends before it, or it would show what this one has yet to draw.
-    const before = instant(recordAt - MOMENT_MS);
+    const before = instant(recordAt - JUST_MS);
     const earlier = this.#holds.map((held) => (held.at > before ? { ...held, at: before } : held));
     this.#holds = [...earlier, { ...moment, until }];
   }

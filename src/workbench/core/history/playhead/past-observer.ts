@@ -1,5 +1,10 @@
 /** Rebuilds an observer's earlier state from the last copy in the journal and what came since. */
-import { type Instant, firstIndexWhere, instant } from "../../../../viewer/core/base/index.ts";
+import {
+  type Instant,
+  JUST_MS,
+  firstIndexWhere,
+  instant,
+} from "../../../../viewer/core/base/index.ts";
 import { type Cluster, isNews } from "../../../../viewer/core/cluster/index.ts";
 import {
   SegmentReader,
@@ -14,9 +19,6 @@ interface Reading<Status extends ConnectionStatus> {
   readonly reader: SegmentReader<Status>;
   readonly observer: Observer<Status>;
 }
-
-/** Less than the difference between any two instants. */
-const JUST_MS = 0.0005;
 
 export class PastObserver<Status extends ConnectionStatus> {
   readonly #journal: ObserverJournal<Status>;

@@ -2,7 +2,7 @@
  * A step of slow motion names a *consistent cut*: a position in the stream for each member. All that
  * is drawn of a member comes from its position, so its role, log, value and requests fit together.
  */
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { JUST_MS, instant } from "../../../../../viewer/core/base/index.ts";
 import type { LogMoment, Standing } from "../../../stream/replicated-log/index.ts";
 
 export interface Position extends LogMoment {
@@ -22,11 +22,18 @@ export interface ConsistentCut {
   readonly positions: ReadonlyMap<string, Position>;
 }
 
-/** Less than the difference between any two instants. */
-const JUST_MS = 0.0005;
-
 export function justBefore({ at, ts, order }: LogMoment): LogMoment {
   return { at: instant(at - JUST_MS), ts, order: order - 1 };
+}
+
+/** The cut, with no member behind its position in the cut of the step before. */
+export function notBefore(cut: ConsistentCut, before: ConsistentCut | undefined): ConsistentCut {
+  const positions = new Map(cut.positions);
+  for (const [member, { at, order }] of before?.positions ?? []) {
+    const position = positions.get(member) ?? cut.moment;
+    if (position.order < order) positions.set(member, { ...position, at, order });
+  }
+  return { ...cut, positions };
 }
 
 export function latest(first: LogMoment, ...others: readonly (LogMoment | undefined)[]): LogMoment {

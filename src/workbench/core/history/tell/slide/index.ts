@@ -4,6 +4,7 @@ export {
   earliest,
   justBefore,
   latest,
+  notBefore,
 } from "./consistent-cut.ts";
 export { isAway } from "./drawn-member.ts";
 export { cutOfElectionStep, instantOfStep } from "./election-cut.ts";

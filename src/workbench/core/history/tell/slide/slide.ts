@@ -5,6 +5,7 @@
  * tell that. The cut holds c just before its copy. So c is drawn with the log, the term and the value
  * that it had then, and the clients' table says "committed" because a's commit index covers entry 2.
  */
+import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
 import { type Cluster, countVoters } from "../../../../../viewer/core/cluster/index.ts";
 import {
   type MemberLog,
@@ -22,6 +23,10 @@ export interface Slide {
   /** The members with their roles, terms, values and requests. */
   readonly cluster: Cluster;
   readonly logs: ReplicatedLogs;
+  /** The closed cut, with a position for every member. */
+  readonly cut: ConsistentCut;
+  /** The instant of the newest position. */
+  readonly until: Instant;
 }
 
 export function slideAt(cut: ConsistentCut, source: SlideSource): Slide {
@@ -36,6 +41,8 @@ export function slideAt(cut: ConsistentCut, source: SlideSource): Slide {
   return {
     cluster: { nodes, counts, isDescribed: true, nextOrder, ...(origin && { origin }) },
     logs,
+    cut: { ...cut, positions: new Map(members.map(({ node, position }) => [node.uuid, position])) },
+    until: instant(Math.max(cut.moment.at, ...members.map(({ position }) => position.at))),
   };
 }
 

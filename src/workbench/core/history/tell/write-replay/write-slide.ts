@@ -18,7 +18,7 @@ export function drawWrite(
   source: SlideSource,
 ): WriteSlide {
   const { index, term, kind, label } = facts;
-  const { cluster, logs } = slideAt(cut, source);
+  const { logs, ...slide } = slideAt(cut, source);
   const name = { ...(kind && { kind }), ...(label && { label }) };
   const names = new Map(logs.names).set(nameKey(facts), name);
 
@@ -31,7 +31,7 @@ export function drawWrite(
     else if (held !== undefined) holders.delete(member);
   }
 
-  return { cluster, logs: { ...logs, members, names }, holders: [...holders] };
+  return { ...slide, logs: { ...logs, members, names }, holders: [...holders] };
 }
 
 /** The ring around the newest leader that has the entry. It is left out where it would mislead. */
