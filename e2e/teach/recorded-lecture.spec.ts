@@ -80,7 +80,7 @@ test("a clicker alone leads from the start page through all chapters", async ({ 
   await expect(page.getByRole("status").getByText("The lecture ends here.").first()).toBeVisible();
 });
 
-test("a link opens a chapter's step, and neither Esc nor going back loses the place", async ({
+test("a link opens a chapter's step, and neither closing nor going back loses the place", async ({
   page,
   plain,
 }) => {
@@ -90,6 +90,8 @@ test("a link opens a chapter's step, and neither Esc nor going back loses the pl
   await expect(title(page)).toContainText("A cut");
 
   await page.keyboard.press("Escape");
+  await expect(sentence(page)).toContainText("adds write W");
+  await page.getByRole("button", { name: slowMotionText.close }).click();
   await expect(page.locator(".step-dock")).toHaveCount(0);
   await expect(page).toHaveURL(/sample=lecture/);
   await page.keyboard.press("PageDown");

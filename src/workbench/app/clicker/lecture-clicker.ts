@@ -3,7 +3,7 @@ import { handBackKeys } from "../../../viewer/app/input/focus.ts";
 import type { Replay } from "../../core/history/tell/election-replay/index.ts";
 import { Clicker } from "./clicker.ts";
 import { readAddress, readNote, writeNote } from "../browser/index.ts";
-import { type OwnKeys, isRead, leaveSlowMotion, whenRead } from "../slow-motion/index.ts";
+import { type OwnKeys, isRead, whenRead } from "../slow-motion/index.ts";
 import { type AppStore, type Session, type SlowMotion, isAsking } from "../store/index.ts";
 import { countEarlyChapters, findReplay, findSlide, withSlides } from "./chapter-replay.ts";
 import { CHAPTERS } from "./chapters.ts";
@@ -29,8 +29,8 @@ export class LectureClicker extends Clicker {
   override readonly keys: OwnKeys = {
     first: () => this.#open(START),
     last: () => this.#open(END),
-    // At a question the picture stays, so the key has nothing to do in a frame.
-    leave: () => (isAsking(this.#store.getState()) ? handBackKeys() : leaveSlowMotion(this.#store)),
+    // The picture stays, so the key has nothing to do in a frame.
+    leave: () => handBackKeys(),
   };
 
   readonly #store: AppStore;

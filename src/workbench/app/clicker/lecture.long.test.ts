@@ -272,7 +272,7 @@ test("going back leads to the first slide, and answered questions don't come aga
   expect(look().said).toBe(screens.at(-1)?.said);
 });
 
-test("Esc holds the picture at a question, and the next click answers it", async () => {
+test("Esc holds every picture, and the next click goes on from it", async () => {
   const fresh = new LectureClicker(whole.store);
   whole.store.getState().endSlowMotion();
   stop();
@@ -280,13 +280,10 @@ test("Esc holds the picture at a question, and the next click answers it", async
   await vi.dynamicImportSettled();
 
   for (const screen of screens) {
-    if (screen.isQuestion) fresh.keys.leave();
+    fresh.keys.leave();
     expect(look().said).toBe(screen.said);
     fresh.goOn();
   }
-
-  fresh.keys.leave();
-  expect(whole.store.getState().slowMotion).toBeUndefined();
 });
 
 // 0.11.0 made these links. The sixth and the last two name steps that the clicker skips.

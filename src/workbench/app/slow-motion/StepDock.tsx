@@ -114,7 +114,7 @@ export function StepDock(props: {
       {slowMotion.replay.type === "election" && <FoldButton {...slowMotion} />}
       <Button
         className={`button step-leave${isLive ? " to-live" : ""}`}
-        aria-keyshortcuts="Escape"
+        aria-keyshortcuts={clicker?.keys ? undefined : "Escape"}
         onClick={leave}
       >
         {isLive ? text.backToLive : text.close}
