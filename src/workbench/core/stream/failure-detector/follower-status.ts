@@ -17,7 +17,7 @@
 import { EVIDENCE_MS } from "./interval-estimator.ts";
 import { type InboundKind, type MessageSeries, POOL, surveyOf } from "./message-series.ts";
 import { mayBeRewording } from "./own-names.ts";
-import { REPLY_RATE, ROUND_MS, type ReplyCounter, combineCounters } from "./reply-counter.ts";
+import { REPLY_RATE, REPLY_ROUND_MS, type ReplyCounter, combineCounters } from "./reply-counter.ts";
 
 export type FollowerStatus =
   | { readonly kind: "responding" }
@@ -232,7 +232,9 @@ function silenceAtRounds({ kind, rounds, heardAt }: MessageSeries, at: number): 
  */
 function silenceInSample(series: MessageSeries): FollowerStatus {
   const { kind, calls, rounds, heardAt, messages, spanMs } = series;
-  const counter = calls.find((each) => isOverdue(each, heardAt) && each.missedPauseMs <= ROUND_MS);
+  const counter = calls.find(
+    (each) => isOverdue(each, heardAt) && each.missedPauseMs <= REPLY_ROUND_MS,
+  );
   if (counter === undefined || kind.repliesTo !== undefined) return UNKNOWN;
   const isSampled = surveyOf(kind, "sampled", () => kind.series.every(mayBeSample));
   if (kind.series.length < 2 || !isSampled) return UNKNOWN;
@@ -267,7 +269,7 @@ function mayReplace(counter: ReplyCounter, usual: ReplyCounter): boolean {
 /** Whether these messages come in most rounds, but for only some calls, and once at most for each. */
 function mayBeSample(series: MessageSeries): boolean {
   const { calls, rounds, messages, spanMs } = series;
-  if (!rounds.isReliable(REPLIES.forAlarm) || spanMs / messages > 2 * ROUND_MS) return false;
+  if (!rounds.isReliable(REPLIES.forAlarm) || spanMs / messages > 2 * REPLY_ROUND_MS) return false;
   return !answersCalls(series) && combineCounters(calls).inTurn >= NEARLY_ALL * messages;
 }
 

@@ -26,7 +26,7 @@ import { OwnNames } from "./own-names.ts";
 import { ReplyCounter } from "./reply-counter.ts";
 
 /** So many names are told apart. All further ones are one kind, since a name may hold a counter. */
-const NAMES_LIMIT = 12;
+const SPELLINGS_LIMIT = 12;
 /** Beyond that limit, the kinds that came only once are dropped this often. */
 const UNUSED_KIND_MS = 10_000;
 
@@ -46,7 +46,7 @@ class Names {
   readonly #spellings = new Map<string, string>();
 
   get isFull(): boolean {
-    return this.#spellings.size >= NAMES_LIMIT;
+    return this.#spellings.size >= SPELLINGS_LIMIT;
   }
 
   /** The protocol's spelling, if it has one. Its own names are told apart beyond the limit too. */

@@ -5,7 +5,12 @@
  * - `calls`: does an `ack` follow each of the leader's messages (*calls*) of some kind?
  * - `rounds`: does b send an `ack` whenever the other followers do?
  */
-import { BURST_MS, ROUND_MS, ReplyCounter, combineCounters } from "./reply-counter.ts";
+import {
+  FASTEST_REPLY_MS,
+  REPLY_ROUND_MS,
+  ReplyCounter,
+  combineCounters,
+} from "./reply-counter.ts";
 
 /**
  * The counts are halved whenever they exceed both of these, so that recent traffic weighs more.
@@ -92,7 +97,9 @@ export class MessageSeries {
     }
 
     // The pool may hold requests, so only prompt replies to calls count there.
-    if (this.kind.name !== POOL && at - this.kind.roundAt > ROUND_MS) this.#beginRoundIfDue(at);
+    if (this.kind.name !== POOL && at - this.kind.roundAt > REPLY_ROUND_MS) {
+      this.#beginRoundIfDue(at);
+    }
     this.rounds.receive(at);
     for (const counter of this.calls) counter.receive(at);
     this.heardAt = at;
@@ -103,7 +110,7 @@ export class MessageSeries {
   #beginRoundIfDue(at: number): void {
     const { kind } = this;
     const guessedMs = timeoutOf(kind, this.spanMs / (this.messages || 1));
-    const longestMs = kind.repliesTo === undefined ? Math.max(ROUND_MS, guessedMs) : Infinity;
+    const longestMs = kind.repliesTo === undefined ? Math.max(REPLY_ROUND_MS, guessedMs) : Infinity;
     if (this.heardAt < kind.roundAt && at - kind.roundAt <= longestMs) return;
     kind.roundAt = at;
     kind.mayBeLate = kind.series.every(isOnePerCall);
@@ -119,7 +126,7 @@ export class MessageSeries {
 
 /** How long a reply may take. A message that is nearer to the next call may be that call's cause. */
 function timeoutOf({ mayBeLate }: InboundKind, periodMs: number): number {
-  return mayBeLate ? Infinity : Math.max(BURST_MS, periodMs / 2);
+  return mayBeLate ? Infinity : Math.max(FASTEST_REPLY_MS, periodMs / 2);
 }
 
 /** Whether there are as many messages as calls, of one kind or of all, give or take 4 %. */

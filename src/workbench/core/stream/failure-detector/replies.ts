@@ -91,7 +91,7 @@ export const UNANSWERED_ROUNDS = 3;
  * A reply younger than this shows that a member runs, although it was just reported unreachable.
  * Our exporter reports that after 2 s of silence, so the reply came during the silence.
  */
-export const RECENT_MS = 1_200;
+export const FRESH_REPLY_MS = 1_200;
 /** Among events, what is inferred is reviewed only this often. */
 export const REVIEW_MS = 100;
 
@@ -200,7 +200,7 @@ export class Replies {
       // A recent reply counts only if no node has a newer term: a fast cluster replaces a frozen
       // leader while the last replies to it are still recent.
       const isRecent = (each: LeaderTerm): boolean =>
-        this.#ageOfAnswer(each, uuid) < RECENT_MS &&
+        this.#ageOfAnswer(each, uuid) < FRESH_REPLY_MS &&
         [...nodes.values()].every((node) => (node.raft?.term ?? 0) <= each.term);
       const mayRun = originTraits(this.#origin).includesPeerReports && !state.isInactive;
       const inferredFrom = mayRun ? [...this.terms.values()].find(isRecent) : undefined;

@@ -8,12 +8,12 @@
  */
 
 /** Messages that are closer than this are one round. */
-export const ROUND_MS = 250;
+export const REPLY_ROUND_MS = 250;
 /** A follower replies *reliably* if at least this share of the expected replies come. */
 export const REPLY_RATE = 0.8;
 
 /** Calls that are closer than this are a burst: they follow each other faster than a reply can. */
-export const BURST_MS = 25;
+export const FASTEST_REPLY_MS = 25;
 /** So many replies in a row show that calls at their pace get replies. */
 const STREAK = 4;
 
@@ -57,12 +57,12 @@ export class ReplyCounter {
     if (this.#pendingInTurn > 0) this.#streak = 0;
     const pauseMs = at - this.expectedAt;
     this.#streakPauseMs = this.#streak === 0 ? Infinity : Math.min(this.#streakPauseMs, pauseMs);
-    this.#pendingInTurn = pauseMs > BURST_MS ? 1 : this.#pendingInTurn + 1;
+    this.#pendingInTurn = pauseMs > FASTEST_REPLY_MS ? 1 : this.#pendingInTurn + 1;
     this.firstExpectedAt = Math.min(this.firstExpectedAt, at);
     this.expectedAt = at;
     if (this.missed === 0) this.missedSince = at;
 
-    if (this.missed === 0 || at - this.#roundAt >= ROUND_MS) {
+    if (this.missed === 0 || at - this.#roundAt >= REPLY_ROUND_MS) {
       this.#roundAt = at;
       this.missedRounds += 1;
       this.unansweredRounds += 1;
