@@ -9,15 +9,52 @@ const WITHIN_MS = 900_000;
  */
 const HOLD = { times: 3, lastLeaders: 9, leastMs: 10_000, mostMs: 300_000 };
 
+/** A period of churn, as the indexes of its first and last change. */
+export interface ChurnRun {
+  readonly first: number;
+  last: number;
+}
+
 /**
- * Returns how long a leader must stay in office to end churn, given the times of the changes. It
- * uses the median time in office, so that one calm spell doesn't keep the alarm on for minutes.
+ * Returns how long a leader must stay in office to end this churn, given the times of all changes.
+ * It uses the median time in office, so that one calm spell doesn't keep the alarm on for minutes.
  */
-export function holdThatEndsChurn(times: readonly number[]): number {
-  const last = times.slice(-HOLD.lastLeaders - 1);
-  const holds = last.slice(1).map((time, index) => time - (last[index] ?? time));
+export function holdThatEndsChurn(times: readonly number[], { first, last }: ChurnRun): number {
+  const latest = times.slice(Math.max(first, last - HOLD.lastLeaders), last + 1);
+  const holds = latest.slice(1).map((time, index) => time - (latest[index] ?? time));
   const usual = holds.toSorted((a, b) => a - b)[Math.floor((holds.length - 1) / 2)] ?? 0;
   return Math.min(HOLD.mostMs, Math.max(HOLD.leastMs, HOLD.times * usual));
+}
+
+/**
+ * Brings `runs` up to date with the times of the changes. Those before the index `changedFrom` are
+ * as they were at the last call, so only the end is read. Returns how many runs it left untouched.
+ */
+export function updateChurnRuns(
+  runs: ChurnRun[],
+  times: readonly number[],
+  changedFrom: number,
+): number {
+  // A run may pass over a change that is not close to the two before it. Where it ends without the
+  // later ones shows only by reading again from here.
+  const from = Math.max(0, changedFrom - CHANGES + 1);
+  runs.length = runs.findLastIndex(({ first }) => first + CHANGES <= from) + 1;
+  const untouched = Math.max(0, runs.length - 1);
+  let run = runs.at(-1);
+  if (run !== undefined) run.last = Math.min(run.last, from - 1);
+
+  for (let last = Math.max(from, CHANGES - 1); last < times.length; last++) {
+    const first = last - CHANGES + 1;
+    if ((times[last] ?? 0) - (times[first] ?? 0) > WITHIN_MS) continue;
+
+    if (run === undefined || first > run.last) {
+      run = { first, last };
+      runs.push(run);
+    }
+    run.last = last;
+  }
+
+  return untouched;
 }
 
 /**
@@ -28,16 +65,7 @@ export function churnRuns<Change>(
   changes: readonly Change[],
   timeOf: (change: Change) => number,
 ): readonly (readonly Change[])[] {
-  const runs: Change[][] = [];
-  let last = -Infinity;
-  for (const [index, change] of changes.entries()) {
-    const first = index - CHANGES + 1;
-    const earliest = changes[first];
-    if (earliest === undefined || timeOf(change) - timeOf(earliest) > WITHIN_MS) continue;
-    if (first > last) runs.push([]);
-    runs.at(-1)?.push(...changes.slice(Math.max(first, last + 1), index + 1));
-    last = index;
-  }
-
-  return runs;
+  const runs: ChurnRun[] = [];
+  updateChurnRuns(runs, changes.map(timeOf), 0);
+  return runs.map(({ first, last }) => changes.slice(first, last + 1));
 }

@@ -1,6 +1,6 @@
 export { DATA_LOSS } from "./commands.ts";
 export type { GroupNoun, MemberSettings, Particulars, Program, Setup } from "./finding.ts";
-export { churnRuns, holdThatEndsChurn } from "./churn-runs.ts";
+export { type ChurnRun, churnRuns, holdThatEndsChurn, updateChurnRuns } from "./churn-runs.ts";
 export { withQuotaEffects } from "./kinds/quota.ts";
 export { KINDS, type ProblemKind } from "./kinds.ts";
 export { inAnswerOrder, problemOf } from "./problems.ts";

@@ -2,7 +2,12 @@
  * Counts the changes of leader that nothing explains, and finds churn among them. Which changes
  * those are is decided by the rules in `explain` for a stream, and by each bridge for its polls.
  */
-import { type StreamFinding, churnRuns, holdThatEndsChurn } from "../../../problems/index.ts";
+import {
+  type ChurnRun,
+  type StreamFinding,
+  holdThatEndsChurn,
+  updateChurnRuns,
+} from "../../../problems/index.ts";
 import { Findings, FINDING_DEFAULTS } from "./findings.ts";
 
 export interface LeaderChange {
@@ -22,6 +27,10 @@ const KEY = "churn";
 export class Churn extends Findings<"churn"> {
   /** The changes of leader in the present cluster, oldest first. */
   readonly #changes: LeaderChange[] = [];
+  /** When each of them began. */
+  readonly #times: number[] = [];
+  /** The periods of churn among them. Each has a finding, and only the last may be open. */
+  readonly #runs: ChurnRun[] = [];
   /**
    * What is kept of earlier clusters at this source: their changes, and how many findings they had.
    */
@@ -38,8 +47,12 @@ export class Churn extends Findings<"churn"> {
 
   add(change: LeaderChange): void {
     this.#changes.push(change);
-    if (this.#changes.length > CHANGES_LIMIT) this.#changes.shift();
-    this.#review();
+    this.#times.push(change.begin);
+    if (this.#changes.length <= CHANGES_LIMIT) return this.#reviewFrom(this.#changes.length - 1);
+
+    this.#changes.shift();
+    this.#times.shift();
+    this.#reviewFrom(0);
   }
 
   /** Ends the churn if the leader has held for long enough. */
@@ -49,11 +62,16 @@ export class Churn extends Findings<"churn"> {
 
   /** Takes back changes whose explanation has come late. */
   protected remove(changes: readonly LeaderChange[]): void {
+    let changedFrom = this.#changes.length;
     for (const change of changes) {
       const index = this.#changes.lastIndexOf(change);
-      if (index >= 0) this.#changes.splice(index, 1);
+      if (index < 0) continue;
+      this.#changes.splice(index, 1);
+      this.#times.splice(index, 1);
+      changedFrom = Math.min(changedFrom, index);
     }
-    this.#review();
+
+    this.#reviewFrom(changedFrom);
   }
 
   /** Starts counting from zero, because a new cluster has taken the place of the old one. */
@@ -61,40 +79,41 @@ export class Churn extends Findings<"churn"> {
     this.advance(Infinity);
     this.#replaced = { changes: this.changes.slice(-CHANGES_LIMIT), findings: this.ended.length };
     this.#changes.length = 0;
+    this.#times.length = 0;
+    this.#runs.length = 0;
     this.#newest = undefined;
   }
 
-  /** Rebuilds the findings from all changes, since one change may begin, resume or undo a churn. */
-  #review(): void {
-    const runs = churnRuns(this.#changes, ({ begin }) => begin);
-    if (runs.length === 0 && this.#newest === undefined) return;
+  /** Rebuilds the findings that the changes from this index on may begin, resume or undo. */
+  #reviewFrom(index: number): void {
+    const times = this.#times;
+    const untouched = updateChurnRuns(this.#runs, times, index);
+    if (this.#runs.length === 0 && this.#newest === undefined) return;
 
     this.retract(KEY);
-    this.ended.length = this.#replaced.findings;
+    this.ended.splice(this.#replaced.findings + untouched);
     this.#newest = undefined;
     this.version += 1;
 
-    for (const run of runs) {
-      const times = run.map(({ begin }) => begin);
-      const lastAt = times.at(-1) ?? 0;
-      this.put(KEY, findingOf(times));
-      this.#newest = { lastAt, overAt: lastAt + holdThatEndsChurn(times) };
-      if (run.at(-1) !== this.#changes.at(-1)) this.end(KEY, lastAt);
+    for (const run of this.#runs.slice(untouched)) {
+      const lastAt = times[run.last] ?? 0;
+      this.put(KEY, findingOf(times, run));
+      this.#newest = { lastAt, overAt: lastAt + holdThatEndsChurn(times, run) };
+      if (run.last < times.length - 1) this.end(KEY, lastAt);
     }
   }
 }
 
-function findingOf(times: readonly number[]): StreamFinding<"churn"> {
-  const from = times[0] ?? 0;
-  const forMs = (times.at(-1) ?? from) - from;
+function findingOf(times: readonly number[], { first, last }: ChurnRun): StreamFinding<"churn"> {
+  const from = times[first] ?? 0;
 
   return {
     ...FINDING_DEFAULTS,
     kind: "churn",
     members: [],
     from,
-    forMs,
-    count: times.length,
+    forMs: (times[last] ?? from) - from,
+    count: last - first + 1,
     remark: UNCOUNTED,
   };
 }
