@@ -76,8 +76,9 @@ function fraction(ms: number, decimals: Decimals): string {
 
 /** A whole number with thousands separators: “262,144”. */
 export function formatNumber(value: number): string {
-  // Intl would write a negative zero with its sign.
-  return (Math.round(value) + 0).toLocaleString("en");
+  const whole = Math.round(value);
+  // Most numbers need no separator, and Intl is slow. It would also give a negative zero its sign.
+  return Math.abs(whole) < 1_000 ? String(whole) : whole.toLocaleString("en");
 }
 
 /** A count in at most six characters, for narrow columns: “12,345”, “123 k”, “4.6 M”. */
