@@ -1,6 +1,6 @@
 /** The observer's earlier state is rebuilt from a journal that may keep few of its frames. */
 import * as fc from "fast-check";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SharedMemory } from "../../stream/journal/journal.ts";
 import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
 import { ObserverJournal } from "../../stream/journal/index.ts";
@@ -265,5 +265,52 @@ describe("a journal", () => {
     }
 
     expect(live.journal.segments.length).toBeLessThanOrEqual(before + 1);
+  });
+});
+
+describe("the cluster in the course of an instant", () => {
+  const reportOf = (uuid: string, state: string): string =>
+    encode({ type: "nodechange", action: "update", node: { uuid, state } });
+  const rolesIn = ({ nodes }: Observer["cluster"]): string =>
+    Array.from(nodes.values(), ({ role }) => role).join();
+
+  function createFollowers(): Live {
+    const live = createLive(Infinity);
+    const nodes = ["a", "b"].map((uuid) => ({ uuid, state: "follower" }));
+    receive(live, { at: 1, wire: encode({ type: "state", nodes }) });
+    return live;
+  }
+
+  it("has as many changes as are asked for, also of a frame that comes after the first question", () => {
+    const live = createFollowers();
+    const past = new PastObserver(live.journal);
+    const rolesAfter = (changes: number) => rolesIn(past.clusterDuring(instant(2), changes));
+    receive(live, { at: 2, wire: `[${reportOf("a", "candidate")},${reportOf("b", "candidate")}]` });
+    expect([1, 0, 2].map(rolesAfter)).toEqual([
+      "candidate,follower",
+      "follower,follower",
+      "candidate,candidate",
+    ]);
+
+    receive(live, { at: 2, wire: reportOf("a", "follower") });
+    expect([2, 3].map(rolesAfter)).toEqual(["candidate,candidate", "follower,candidate"]);
+    expect(summaryOf(past.at(instant(2)))).toEqual(summaryOf(live.observer));
+  });
+
+  it("applies each message once, while the instants go forwards", () => {
+    const live = createFollowers();
+    const times = Array.from({ length: 50 }, (_, n) => instant(n + 2));
+    const wire = `[${reportOf("a", "candidate")},${reportOf("a", "follower")}]`;
+    for (const at of times) receive(live, { at, wire });
+
+    const apply = vi.spyOn(Observer.prototype, "apply");
+    onTestFinished(() => apply.mockRestore());
+    const past = new PastObserver(live.journal);
+    for (const at of times) {
+      expect(rolesIn(past.clusterDuring(at, 0))).toBe("follower,follower");
+      expect(rolesIn(past.clusterDuring(at, 1))).toBe("candidate,follower");
+      expect(rolesIn(past.at(at).cluster)).toBe("follower,follower");
+    }
+    expect(apply).toHaveBeenCalledTimes(1 + 2 * times.length);
   });
 });

@@ -6,6 +6,7 @@ import {
   instant,
 } from "../../../../viewer/core/base/index.ts";
 import { type Cluster, isNews } from "../../../../viewer/core/cluster/index.ts";
+import type { DecodeResult } from "../../../../viewer/core/protocol/index.ts";
 import {
   SegmentReader,
   type JournalEntry,
@@ -20,10 +21,18 @@ interface Reading<Status extends ConnectionStatus> {
   readonly observer: Observer<Status>;
 }
 
+/** Applies a message to the observer, for a caller that watches what it does. */
+type Apply<Status extends ConnectionStatus> = (
+  message: DecodeResult,
+  observer: Observer<Status>,
+) => void;
+
 export class PastObserver<Status extends ConnectionStatus> {
   readonly #journal: ObserverJournal<Status>;
   #reading: Reading<Status> | undefined;
   #at = -Infinity;
+  /** The answers of `clusterDuring` for that instant, by the number of changes. */
+  #course: Cluster[] | undefined;
   #firstNode: { readonly segment: JournalSegment<Status>; readonly at: Instant } | undefined;
 
   constructor(journal: ObserverJournal<Status>) {
@@ -54,13 +63,8 @@ export class PastObserver<Status extends ConnectionStatus> {
       this.#reading = { segment, reader, observer };
     }
 
-    this.#at = at;
-    const { reader, observer } = this.#reading;
-    for (let entry = reader.next(at); entry !== undefined; entry = reader.next(at)) {
-      replay(entry, observer);
-    }
-
-    return observer;
+    this.#course = undefined;
+    return this.#readUntil(at);
   }
 
   /**
@@ -68,24 +72,34 @@ export class PastObserver<Status extends ConnectionStatus> {
    * them as bring no more than `changes` changes that are news.
    */
   clusterDuring(at: Instant, changes: number): Cluster {
-    const before = this.at(instant(at - JUST_MS));
-    const reader = this.#reading?.reader;
-    // The reading stops within a frame, from where it can't go on.
-    this.#reading = undefined;
-
-    let { cluster } = before;
-    let count = 0;
-    for (let entry = reader?.next(at); entry !== undefined; entry = reader?.next(at)) {
-      for (const one of "decoded" in entry ? entry.decoded : []) {
-        before.apply(one, entry.at, (change) => {
-          count += Number(isNews(change));
-        });
-        if (count > changes) return cluster;
-        cluster = before.cluster;
-      }
+    if (this.#course === undefined || at !== this.#at) {
+      const { cluster } = this.at(instant(at - JUST_MS));
+      this.#course = [cluster];
     }
 
-    return cluster;
+    // Read the instant to its end, so that the reading can go on from there.
+    const course = this.#course;
+    this.#readUntil(at, (message, observer) => {
+      let count = course.length - 1;
+      const before = course[count] as Cluster;
+      observer.apply(message, at, (change) => {
+        count += Number(isNews(change));
+      });
+      while (course.length < count) course.push(before);
+      course[count] = observer.cluster;
+    });
+
+    return course[Math.min(changes, course.length - 1)] as Cluster;
+  }
+
+  #readUntil(at: Instant, apply?: Apply<Status>): Observer<Status> {
+    this.#at = at;
+    const { reader, observer } = this.#reading as Reading<Status>;
+    for (let entry = reader.next(at); entry !== undefined; entry = reader.next(at)) {
+      replay(entry, observer, apply);
+    }
+
+    return observer;
   }
 }
 
@@ -116,6 +130,7 @@ function findFirstNode<Status extends ConnectionStatus>(segment: JournalSegment<
 export function replay<Status extends ConnectionStatus>(
   entry: JournalEntry<Status>,
   observer: Observer<Status>,
+  apply?: Apply<Status>,
 ): void {
   if ("status" in entry) {
     observer.setStatus(entry.status);
@@ -123,7 +138,14 @@ export function replay<Status extends ConnectionStatus>(
   }
   const { at, bytes, events, decoded, isUnderstood } = entry;
   observer.onFrame(at, bytes);
-  for (const one of decoded) observer.apply(one, at);
+  for (const one of decoded) {
+    if (apply === undefined) {
+      observer.apply(one, at);
+    } else {
+      apply(one, observer);
+    }
+  }
+
   if (events > 0) observer.messageCounts.addMessage("event", events);
   if (isUnderstood) observer.onMessage(at);
 }
