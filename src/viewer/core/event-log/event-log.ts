@@ -165,7 +165,7 @@ class RingEventLog extends RecordRing implements EventLog {
     columns.edge[index] = edge;
     columns.ordinal[index] = edge === NO_EDGE ? 0 : (this.traffic.edges.count[edge] ?? 1) - 1;
     columns.latency[index] = latency;
-    columns.vote[index] = voteCode(this.#votes.add(this.next - 1, kind, event));
+    columns.vote[index] = voteCode(this.#votes.add(this.next - 1, kind, event, this.first));
     if (columns.vote[index] !== VOTE.none) this.statesVotes = true;
     this.#failures.add(this.next - 1, event);
     this.#labels.add(this.next - 1, kind, event.sentDetails);

@@ -40,17 +40,23 @@ export class VoteFactStore {
   /** The facts by sequence number, in two halves, so that the older half can be dropped at once. */
   #newer = new Map<number, VoteFacts>();
   #older = new Map<number, VoteFacts>();
+  /** The sequence number at which the newer half began. */
+  #newerFrom = 0;
 
   /** Whether each kind belongs to an election, indexed by kind id. */
   readonly #isOfElection: boolean[] = [];
 
-  /** Stores the facts of an election message. Returns whether it grants a vote, if known. */
-  add(seq: number, kind: number, event: EventMessage): boolean | undefined {
+  /**
+   * Stores the facts of an election message. Returns whether it grants a vote, if known. `first` is
+   * the log's oldest record: the facts of earlier ones may go.
+   */
+  add(seq: number, kind: number, event: EventMessage, first: number): boolean | undefined {
     const { details, ts, payload } = event;
     this.#isOfElection[kind] ??= (electionKindOf(details) ?? preVoteKindOf(details)) !== undefined;
     if (!this.#isOfElection[kind]) return undefined;
 
-    if (this.#newer.size >= VOTE_FACTS_LIMIT / 2) {
+    if (this.#newer.size >= VOTE_FACTS_LIMIT / 2 || this.#newerFrom <= first) {
+      this.#newerFrom = seq;
       this.#older = this.#newer;
       this.#newer = new Map<number, VoteFacts>();
     }
