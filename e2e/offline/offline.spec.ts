@@ -120,7 +120,7 @@ test("the offline copy has the recorded lecture", async ({ page, context }) => {
   await leaveTheNetwork(context, command);
 
   await page.goto(`${command.page}?sample=lecture`);
-  await expect(page.locator(".step-sentence")).toContainText("We recorded five real ones");
+  await expect(page.locator(".step-sentence")).toContainText("We recorded real ones");
 });
 
 const NEW_SCRIPT = "assets/build-another.js";
