@@ -6,7 +6,6 @@ import { alarmsText } from "../../src/workbench/app/incidents/alarms/alarms.text
 import { pageText } from "../../src/workbench/app/ui/page.text.ts";
 import { pictureText } from "../../src/workbench/app/graph/picture.text.ts";
 import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
-import { inspectorText } from "../../src/workbench/app/panels/inspector/inspector.text.ts";
 import { health, source, summary } from "./find.ts";
 
 /** `window.raftglass`, written down here because these tests know nothing of the page's code. */
@@ -250,7 +249,9 @@ export class Raftglass {
   /** Opens the details of the selected node. */
   async inspect(): Promise<void> {
     await this.tab(pageText.panels.titles.nodes);
-    await this.page.getByRole("button", { name: new RegExp(`^${inspectorText.open} `) }).click();
+    await this.page
+      .getByRole("button", { name: new RegExp(`^${pageText.panels.detailsOf} `) })
+      .click();
   }
 
   /** What a list of facts says of that. */

@@ -28,6 +28,9 @@ export const pageText = {
   panels: {
     name: "Panels",
     hide: "Fold the panel",
+    /** Followed by the name of the selected node. */
+    detailsOf: "Details of",
+    allNodes: "All nodes",
     titles: {
       incidents: "Incidents",
       nodes: "Nodes",

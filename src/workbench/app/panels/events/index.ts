@@ -1,4 +1,3 @@
-export { EventsTab } from "./EventsTab.tsx";
 export { createFeedIndex } from "./feed-index.ts";
 export { LatestPane } from "./LatestPane.tsx";
 export { MessageDialog } from "./MessageDialog.tsx";

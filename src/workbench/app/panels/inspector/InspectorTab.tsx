@@ -1,7 +1,5 @@
 /** The inspector: everything that is known about the selected node. */
-import { nameOf } from "../../../../viewer/core/cluster/index.ts";
-import { Button, Icon } from "../../ui/controls/index.ts";
-import { useActions, useAppStore } from "../../ui/page/index.ts";
+import { useAppStore } from "../../ui/page/index.ts";
 import type { StageControls } from "../../../../viewer/app/graph/index.ts";
 import { NodeFacts, RaftSection } from "./NodeFacts.tsx";
 import { NodeHead } from "./NodeHead.tsx";
@@ -37,28 +35,5 @@ export function InspectorTab({ stage }: { stage: StageControls | undefined }) {
         </>
       )}
     </div>
-  );
-}
-
-/** The button that switches between the node table and the inspector of the selected node. */
-export function InspectorSwitch({ isOpen }: { isOpen: boolean }) {
-  const actions = useActions();
-  const name = useAppStore(({ selected, cluster }) => {
-    const node = selected === undefined ? undefined : cluster.nodes.get(selected);
-    return node && nameOf(node);
-  });
-  if (!isOpen && name === undefined) return null;
-
-  return (
-    // The same element switches both ways, so that it keeps the focus.
-    <Button
-      className={`inspector-switch line${isOpen ? " back" : ""}`}
-      onClick={() => actions.setTab(isOpen ? "nodes" : "inspector")}
-    >
-      <Icon name="down" />
-      <span className="ellipsis">
-        {isOpen ? inspectorText.allNodes : inspectorText.open} <bdi>{isOpen ? "" : name}</bdi>
-      </span>
-    </Button>
   );
 }

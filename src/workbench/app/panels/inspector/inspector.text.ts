@@ -3,9 +3,6 @@ import type { RaftFacts, NodeField } from "../../../../viewer/core/protocol/inde
 import { formatNumber } from "../../store/format.text.ts";
 
 export const inspectorText = {
-  /** Followed by the name of the selected node. */
-  open: "Details of",
-  allNodes: "All nodes",
   noSelection: {
     title: "No node is selected",
     text:
