@@ -89,7 +89,6 @@ describe("the command line", () => {
     [["pfsd", "-export-port", "x"], "0 to 65535"],
     [["pfsd", "-enable-export=perhaps"], "--enable-export=perhaps"],
     [["sim", "--faults", "votes-twice,nonsense"], 'no fault "nonsense"'],
-    [["sim", "--rules", "paper"], "figure-2 for the Raft paper's rules, or hybrid for"],
     [["sim", "--rules", "raft"], "figure-2, hybrid or etcd"],
     [["sim", "--steps", "0"], "from 1 to"],
     [["bridge", "ectd", "a"], "Did you mean etcd?"],

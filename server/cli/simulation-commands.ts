@@ -88,10 +88,5 @@ export function fromGoFlags(words: readonly string[]): readonly string[] {
 
 function parseRules(word: string): SimFlags["rules"] {
   if (word === "figure-2" || word === "hybrid" || word === "etcd") return word;
-
-  throw new InvalidArgumentError(
-    word === "paper"
-      ? "Use figure-2 for the Raft paper's rules, or hybrid for those with etcd's RPCs, which had this name."
-      : "Use figure-2, hybrid or etcd.",
-  );
+  throw new InvalidArgumentError("Use figure-2, hybrid or etcd.");
 }
