@@ -1,5 +1,6 @@
 /** The key and the full legend below the sequence: what colours, lines and arrows mean. */
-import type { CSSProperties, ReactNode } from "react";
+import { type CSSProperties, type ReactNode, useCallback } from "react";
+import type { EventLog } from "../../../viewer/core/event-log/index.ts";
 import { type LaneSegment, REPLY_DASH } from "../../core/picture/sequence/index.ts";
 import {
   NODE_STATUSES,
@@ -13,7 +14,7 @@ import { sequenceKeyText } from "./sequence.text.ts";
 import { KindName, kindLabel } from "../ui/KindName.tsx";
 import { pictureText } from "../graph/picture.text.ts";
 import { PanelCover } from "../ui/PanelCover.tsx";
-import { useActions, useAppStore, useEventLogVersion } from "../ui/page/index.ts";
+import { useActions, useAppStore, useEventLogValue } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useSequenceSettings } from "./sequence-settings.ts";
 import "./key.css";
@@ -92,18 +93,14 @@ function Kinds() {
   const actions = useActions();
   const eventLog = useAppStore((state) => state.session?.eventLog);
   const hidden = useAppStore((state) => state.hiddenKinds);
-  useEventLogVersion();
-  if (eventLog === undefined || eventLog.kinds.size === 0) return null;
+  const kinds = useEventLogValue(useCallback(() => eventLog && listKinds(eventLog), [eventLog]));
+  if (kinds === undefined || kinds.listed.length === 0) return null;
 
-  const { kinds } = eventLog;
-  const listed = Array.from({ length: Math.min(kinds.size, KIND_LIMIT) }, (_, id) =>
-    kinds.textOf(id),
-  );
-  const more = kinds.size - listed.length;
+  const { listed, more } = kinds;
 
   return (
     <ul aria-label={sequenceKeyText.kinds}>
-      {listed.map((kind) => (
+      {listed.map(({ kind, look }) => (
         <li key={kind}>
           <Button
             className={hidden.has(kind) ? "key-kind key-off" : "key-kind"}
@@ -115,7 +112,7 @@ function Kinds() {
             }
             onClick={() => actions.toggleKind(kind)}
           >
-            <KindSample look={looksOf(kinds)(kind)} />
+            <KindSample look={look} />
             <KindName kind={kind} />
           </Button>
         </li>
@@ -123,6 +120,21 @@ function Kinds() {
       {more > 0 && <li>{sequenceKeyText.moreKinds(more)}</li>}
     </ul>
   );
+}
+
+interface ListedKinds {
+  readonly listed: readonly { readonly kind: string; readonly look: string }[];
+  readonly more: number;
+}
+
+function listKinds({ kinds }: EventLog): ListedKinds {
+  const lookOf = looksOf(kinds);
+  const listed = Array.from({ length: Math.min(kinds.size, KIND_LIMIT) }, (_, id) => {
+    const kind = kinds.textOf(id);
+    return { kind, look: lookOf(kind) };
+  });
+
+  return { listed, more: kinds.size - listed.length };
 }
 
 function KindSample({ look }: { look: string }) {

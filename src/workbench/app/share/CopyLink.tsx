@@ -7,7 +7,7 @@ import { isLoopbackUrl } from "../../../viewer/app/socket/index.ts";
 import { shareText } from "./export.text.ts";
 import { copyText } from "../ui/copy-text.ts";
 import { copyLater } from "./copy-later.ts";
-import { usePage, useAppStore, useSampled } from "../ui/page/index.ts";
+import { usePage, useAppStore, useKeyedValue, useSampled } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { withParameters } from "../browser/index.ts";
 import { withEachRun, withRun } from "../browser/links.ts";
@@ -134,9 +134,6 @@ export function useLink(
   const { session, timeRange, title, goesOn, keepsTexts } = shared;
   const { store } = usePage();
   const runText = useAppStore(({ simulation }) => simulation?.runText);
-
-  // Render again when slow motion changes its step, because the link opens at that step.
-  useAppStore(({ slowMotion }) => slowMotion);
   const isRun = session.controls !== undefined;
   const [built, setBuilt] = useState<{ key: string; link: SharedLink } | undefined>(undefined);
   const page = useLinkPage().href;
@@ -172,6 +169,16 @@ export function useLink(
     };
   }, [isRun, goesOn, key]);
 
+  // The link opens at the step of slow motion that is in view.
+  const link = built?.key === key ? built.link : PENDING;
+  const opening = useKeyedValue(
+    ({ slowMotion }) => slowMotion,
+    (state) =>
+      link.type === "ready"
+        ? openingParameters(state, { ...timeRange, from: link.from ?? 0 }, shared.wonAt)
+        : {},
+  );
+
   if (window.location.protocol === "file:") return { type: "impossible" };
   if (session.controls !== undefined) {
     if (runText === undefined) return { type: "too-long" };
@@ -179,16 +186,7 @@ export function useLink(
     return { type: "ready", href: withEachRun(own, session.controls.runTextForStudents) };
   }
 
-  const link = built?.key === key ? built.link : PENDING;
-  if (link.type !== "ready") return link;
-
-  return {
-    ...link,
-    href: withParameters(
-      link.href,
-      openingParameters(store.getState(), { ...timeRange, from: link.from ?? 0 }, shared.wonAt),
-    ),
-  };
+  return link.type === "ready" ? { ...link, href: withParameters(link.href, opening) } : link;
 }
 
 function sharedLink(link: ExcerptLink, from: number): SharedLink {

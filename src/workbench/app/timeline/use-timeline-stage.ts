@@ -9,13 +9,7 @@ import {
 } from "./canvas/index.ts";
 import { drawnState } from "../store/drawing.ts";
 import type { Session } from "../store/index.ts";
-import {
-  useActions,
-  usePage,
-  useSampled,
-  useAppStore,
-  useEventLogVersion,
-} from "../ui/page/index.ts";
+import { useActions, usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import type { DrawPlots } from "./plots/Plots.tsx";
 import { drawPlots } from "./timeline-plots.ts";
 import { incidentRange, setLoop } from "./timeline-source.ts";
@@ -118,7 +112,7 @@ function useTimelineProps(session: Session, source: TimelineSource) {
 
 /** Tells the timeline what time it is, and that messages arrived. */
 function useFollow(stage: TimelineStage | undefined): void {
-  const version = useEventLogVersion();
+  const version = useAppStore((state) => state.version);
   const isPast = useAppStore((state) => state.time !== undefined);
 
   const playheadTime = useSampled<Instant | undefined>(

@@ -1,8 +1,9 @@
 /** The legend: kinds of message, which can be hidden, and statuses of nodes. */
+import { useCallback } from "react";
 import { PanelCover } from "../../ui/PanelCover.tsx";
 import { NODE_STATUSES, statusText } from "../../../../viewer/core/picture/theme/index.ts";
 import { pictureText } from "../picture.text.ts";
-import { useActions, useAppStore, formatNumber, useEventLogVersion } from "../../ui/page/index.ts";
+import { useActions, useAppStore, formatNumber, useEventLogValue } from "../../ui/page/index.ts";
 import { KindName, kindLabel } from "../../ui/KindName.tsx";
 import { KindSwatch } from "../../ui/KindSwatch.tsx";
 import { Button, DataSourceMark, StatusGlyph } from "../../ui/controls/index.ts";
@@ -32,14 +33,15 @@ export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
 function Kinds() {
   const eventLog = useAppStore((state) => state.session?.eventLog);
   const hidden = useAppStore((state) => state.hiddenKinds);
-  useEventLogVersion();
+  const { rows, total } = useEventLogValue(
+    useCallback(
+      () => ({ rows: eventLog ? legendRows(eventLog) : [], total: eventLog?.kinds.size ?? 0 }),
+      [eventLog],
+    ),
+  );
+  if (total === 0) return <p className="legend-none muted">{text.noMessage}</p>;
 
-  if (eventLog === undefined || eventLog.kinds.size === 0) {
-    return <p className="legend-none muted">{text.noMessage}</p>;
-  }
-
-  const rows = legendRows(eventLog);
-  const more = eventLog.kinds.size - rows.length;
+  const more = total - rows.length;
 
   return (
     <>

@@ -1,47 +1,63 @@
 /** Tables that show the share of the traffic that each message type and each link has. */
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useCallback, useState } from "react";
 import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
 import { type Shares, edgeShares, kindShares } from "../../../core/history/tell/figures/index.ts";
 import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { KindName } from "../../ui/KindName.tsx";
 import { KindSwatch } from "../../ui/KindSwatch.tsx";
-import { formatShortNumber } from "../../ui/page/index.ts";
+import { formatShortNumber, useEventLogValue } from "../../ui/page/index.ts";
 import { NodeName, Observed } from "../../ui/controls/index.ts";
 
 const { traffic } = incidentsText;
 const LISTED = 5;
 
-export function TrafficShares({ eventLog, cluster }: { eventLog: EventLog; cluster: Cluster }) {
+interface TrafficProps {
+  readonly eventLog: EventLog;
+  readonly cluster: Cluster;
+}
+
+export function TrafficShares(props: TrafficProps) {
   const [open, setOpen] = useState(false);
   return (
     <details className="shares" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         {traffic.title} <Observed />
       </summary>
-      {open && (
-        <>
-          <ShareList title={traffic.byKind} shares={kindShares(eventLog, LISTED)}>
-            {(kind) => (
-              <>
-                <KindSwatch kind={kind} />
-                <KindName kind={kind} />
-              </>
-            )}
-          </ShareList>
-          <ShareList title={traffic.byLink} shares={edgeShares(eventLog, LISTED)}>
-            {({ source, target }) => (
-              <>
-                <NodeName cluster={cluster} uuid={source} />
-                <span aria-hidden="true">→</span>
-                <span className="hidden">{incidentsText.to}</span>
-                <NodeName cluster={cluster} uuid={target} />
-              </>
-            )}
-          </ShareList>
-        </>
-      )}
+      {open && <ShareLists {...props} />}
     </details>
+  );
+}
+
+function ShareLists({ eventLog, cluster }: TrafficProps) {
+  const { byKind, byLink } = useEventLogValue(
+    useCallback(
+      () => ({ byKind: kindShares(eventLog, LISTED), byLink: edgeShares(eventLog, LISTED) }),
+      [eventLog],
+    ),
+  );
+
+  return (
+    <>
+      <ShareList title={traffic.byKind} shares={byKind}>
+        {(kind) => (
+          <>
+            <KindSwatch kind={kind} />
+            <KindName kind={kind} />
+          </>
+        )}
+      </ShareList>
+      <ShareList title={traffic.byLink} shares={byLink}>
+        {({ source, target }) => (
+          <>
+            <NodeName cluster={cluster} uuid={source} />
+            <span aria-hidden="true">→</span>
+            <span className="hidden">{incidentsText.to}</span>
+            <NodeName cluster={cluster} uuid={target} />
+          </>
+        )}
+      </ShareList>
+    </>
   );
 }
 

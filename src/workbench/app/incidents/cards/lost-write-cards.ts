@@ -21,7 +21,7 @@ export interface LostWriteCard {
   readonly words: () => CardWords;
 }
 
-interface CardWords {
+export interface CardWords {
   readonly title: string;
   readonly sentence: string;
 }

@@ -10,7 +10,7 @@ import {
   isSessionSilent,
 } from "./incident-cards.ts";
 
-interface WordedCard extends IncidentCard {
+export interface WordedCard extends IncidentCard {
   readonly sentence: string;
 }
 

@@ -1,11 +1,11 @@
 /** The panel of messages: filters, a list, and a way to pause it. */
-import { useMemo } from "react";
+import { useCallback, useMemo } from "react";
 import { compareNames } from "../../../../viewer/core/base/index.ts";
 import { nameOf } from "../../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
 import { Button, Icon, Select, nodeLabel } from "../../ui/controls/index.ts";
 import { kindLabel } from "../../ui/KindName.tsx";
-import { useAppStore, useActions, useEventLogVersion } from "../../ui/page/index.ts";
+import { useAppStore, useActions, useEventLogValue } from "../../ui/page/index.ts";
 import { type Session, instantFormat, type FeedChoice, SELECTED_NODE } from "../../store/index.ts";
 import { FeedList } from "./FeedList.tsx";
 import { eventsText } from "./events.text.ts";
@@ -27,16 +27,21 @@ function Feed({ session }: { session: Session }) {
   );
 }
 
-interface MessagesProps {
-  readonly eventLog: EventLog;
+/** What the panel says about the event log, copied at one time. */
+interface FeedFacts {
+  readonly listed: number;
+  readonly stored: number;
+  /** The rows that have come since the list was paused. */
+  readonly missed: number;
+  readonly kinds: readonly Option[];
+  /** The log's capacity, if it has dropped records. */
+  readonly fullAt: number | undefined;
 }
 
 const NO_FILTER: FeedFilter = { show: "all", node: undefined };
 
-function Messages(props: MessagesProps) {
-  const { eventLog } = props;
+function Messages({ eventLog }: { eventLog: EventLog }) {
   const actions = useActions();
-  useEventLogVersion();
   const selected = useAppStore((state) => state.selected);
   const { choice, pausedAt, timeRange } = useAppStore((state) => state.feed);
   const { show } = choice;
@@ -49,19 +54,30 @@ function Messages(props: MessagesProps) {
     return isFiltered ? createFeedIndex(eventLog, { show, node, timeRange }) : all;
   }, [eventLog, all, show, node, timeRange]);
 
-  // Adds new records to the index. That is idempotent, so it is safe while rendering.
-  all.catchUp(pausedAt);
-  index.catchUp(pausedAt);
+  const facts = useEventLogValue(
+    useCallback((): FeedFacts => {
+      all.catchUp(pausedAt);
+      index.catchUp(pausedAt);
+      return {
+        listed: index.records,
+        stored: all.records,
+        missed: pausedAt === undefined ? 0 : countRowsFrom(eventLog, pausedAt),
+        kinds: kindOptions(eventLog),
+        fullAt: eventLog.first > 0 ? eventLog.capacity : undefined,
+      };
+    }, [eventLog, all, index, pausedAt]),
+  );
+
   return (
     <>
-      <FeedFilters eventLog={eventLog} choice={choice} onChoice={actions.filterFeed} />
-      <ListState {...props} listed={index.records} stored={all.records} />
+      <FeedFilters kinds={facts.kinds} choice={choice} onChoice={actions.filterFeed} />
+      <ListState eventLog={eventLog} facts={facts} />
       {choice.node === SELECTED_NODE && selected === undefined && (
         <p className="hint feed-hint">{eventsText.noSelection}</p>
       )}
       <FeedList index={index} eventLog={eventLog} opensAt={timeRange?.opensAt} />
-      {eventLog.first > 0 && (
-        <p className="hint feed-memory">{eventsText.historyLimit(eventLog.capacity)}</p>
+      {facts.fullAt !== undefined && (
+        <p className="hint feed-memory">{eventsText.historyLimit(facts.fullAt)}</p>
       )}
     </>
   );
@@ -71,8 +87,8 @@ function Messages(props: MessagesProps) {
  * The line above the list. It says what is listed, and has a button that pauses the list or, if the
  * list is limited to a time range, removes that limit.
  */
-function ListState(props: MessagesProps & { listed: number; stored: number }) {
-  const { eventLog, listed, stored } = props;
+function ListState({ eventLog, facts }: { eventLog: EventLog; facts: FeedFacts }) {
+  const { listed, stored, missed } = facts;
   const actions = useActions();
   const format = useAppStore(instantFormat);
   const { pausedAt, timeRange } = useAppStore((state) => state.feed);
@@ -94,7 +110,7 @@ function ListState(props: MessagesProps & { listed: number; stored: number }) {
         {isTimeRange
           ? eventsText.timeRange(format(timeRange.from), format(timeRange.to))
           : isPaused
-            ? eventsText.paused(countRowsFrom(eventLog, pausedAt))
+            ? eventsText.paused(missed)
             : eventsText.listed(listed, stored)}
       </p>
     </div>
@@ -117,11 +133,11 @@ type Option = readonly [value: string, text: string];
 
 /** The filters of the events panel. */
 function FeedFilters(props: {
-  eventLog: EventLog;
+  kinds: readonly Option[];
   choice: FeedChoice;
   onChoice: (choice: FeedChoice) => void;
 }) {
-  const { eventLog, choice, onChoice } = props;
+  const { kinds, choice, onChoice } = props;
   const nodes = useNodeOptions(choice.node);
 
   return (
@@ -130,7 +146,7 @@ function FeedFilters(props: {
         aria-label={filters.kind}
         value={showToOption(choice.show)}
         onChoice={(value) => onChoice({ ...choice, show: showFromOption(value) })}
-        options={[["a", filters.allKinds], ["n", filters.changesOnly], ...kindOptions(eventLog)]}
+        options={[["a", filters.allKinds], ["n", filters.changesOnly], ...kinds]}
       />
       <Select
         aria-label={filters.node}

@@ -1,4 +1,4 @@
-export { createFeedIndex } from "./feed-index.ts";
+export { type FeedIndex, createFeedIndex } from "./feed-index.ts";
 export { LatestPane } from "./LatestPane.tsx";
 export { MessageDialog } from "./MessageDialog.tsx";
 export { MessagesButton } from "./MessagesButton.tsx";

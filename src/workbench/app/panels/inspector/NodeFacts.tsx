@@ -1,4 +1,5 @@
 /** The facts about a node, reported by the exporter or observed by Raftglass. */
+import { useCallback } from "react";
 import { displayText, since } from "../../../../viewer/core/base/index.ts";
 import { storedValueOf } from "../../../../viewer/core/clients/index.ts";
 import type { Cluster, ClusterNode } from "../../../../viewer/core/cluster/index.ts";
@@ -11,7 +12,7 @@ import {
   formatNumber,
   useSampled,
   useAppStore,
-  useEventLogVersion,
+  useEventLogValue,
 } from "../../ui/page/index.ts";
 import { instantFormat } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";
@@ -22,10 +23,9 @@ const WORD_LENGTH = 60;
 
 export function NodeFacts(props: { node: ClusterNode; eventLog: EventLog | undefined }) {
   const { node, eventLog } = props;
-  useEventLogVersion();
-  const number = eventLog?.uuids.find(node.uuid);
-  const countOf = (counts: readonly number[] | undefined): string =>
-    formatNumber((number === undefined ? 0 : counts?.[number]) ?? 0);
+  const { received, sent } = useEventLogValue(
+    useCallback(() => trafficOf(eventLog, node.uuid), [eventLog, node.uuid]),
+  );
 
   return (
     <dl className="facts">
@@ -61,13 +61,24 @@ export function NodeFacts(props: { node: ClusterNode; eventLog: EventLog | undef
         <LastChange node={node} />
       </Fact>
       <Fact title={facts.received} observed>
-        {countOf(eventLog?.traffic.received)}
+        {formatNumber(received)}
       </Fact>
       <Fact title={facts.sent} observed>
-        {countOf(eventLog?.traffic.sent)}
+        {formatNumber(sent)}
       </Fact>
     </dl>
   );
+}
+
+function trafficOf(
+  eventLog: EventLog | undefined,
+  uuid: string,
+): { received: number; sent: number } {
+  const number = eventLog?.uuids.find(uuid);
+  if (eventLog === undefined || number === undefined) return { received: 0, sent: 0 };
+
+  const { received, sent } = eventLog.traffic;
+  return { received: received[number] ?? 0, sent: sent[number] ?? 0 };
 }
 
 function Field({ title, value }: { title: string; value: string | number | boolean | undefined }) {

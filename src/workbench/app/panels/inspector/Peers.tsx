@@ -1,17 +1,18 @@
 /** A table of the messages that the node exchanged with each other node. */
+import { useCallback } from "react";
 import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
 import { Button, NodeName, Observed } from "../../ui/controls/index.ts";
-import { formatNumber, useActions, useEventLogVersion } from "../../ui/page/index.ts";
+import { formatNumber, useActions, useEventLogValue } from "../../ui/page/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 
 const text = inspectorText.peers;
 const LISTED = 8;
 
 export function Peers(props: { eventLog: EventLog; uuid: string; cluster: Cluster }) {
-  useEventLogVersion();
+  const { eventLog, uuid } = props;
   const actions = useActions();
-  const peers = peersOf(props.eventLog, props.uuid);
+  const peers = useEventLogValue(useCallback(() => peersOf(eventLog, uuid), [eventLog, uuid]));
   if (peers.length === 0) return null;
 
   return (

@@ -3,13 +3,7 @@ import { type CSSProperties, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
 import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";
-import {
-  formatColumnAge,
-  useRowWindow,
-  useSampled,
-  useAppStore,
-  useEventLogVersion,
-} from "../../ui/page/index.ts";
+import { formatColumnAge, useRowWindow, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { NodeRowView } from "./NodeRowView.tsx";
 import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, cellClass, gridOf } from "./node-columns.tsx";
 import { type NodeOrder, nodeCountText, nextOrder, sortedLines } from "./node-order.ts";
@@ -56,7 +50,7 @@ export function NodesTab() {
 function useNodeRows(now: Instant): readonly NodeRow[] {
   const cluster = useAppStore((state) => state.tableCluster);
   const eventLog = useAppStore((state) => state.session?.eventLog);
-  const version = useEventLogVersion();
+  const version = useAppStore((state) => state.version);
   const nodes = useMemo(() => nodesByName(cluster), [cluster]);
 
   // The event log is mutated in place, so pair it with its version to make `useMemo` see changes.

@@ -1,5 +1,5 @@
 /** The protocol tab: counts of what the exporter sent, for people who are writing an exporter. */
-import type { ReactNode } from "react";
+import { type ReactNode, useCallback } from "react";
 import { protocolText } from "./protocol.text.ts";
 import {
   formatBytes,
@@ -7,7 +7,7 @@ import {
   usePage,
   useAppStore,
   formatNumber,
-  useEventLogVersion,
+  useEventLogValue,
 } from "../../ui/page/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
 import { Tile, Icon } from "../../ui/controls/index.ts";
@@ -57,25 +57,24 @@ export function ProtocolTab({ comparison }: { comparison: ReactNode }) {
 
 function EventLogMeter() {
   const eventLog = useAppStore((state) => state.session?.eventLog);
-  useEventLogVersion();
-  if (eventLog === undefined) return null;
+  const filling = useEventLogValue(
+    useCallback(
+      () => eventLog && { first: eventLog.first, next: eventLog.next, capacity: eventLog.capacity },
+      [eventLog],
+    ),
+  );
+  if (filling === undefined) return null;
 
   const text = protocolText.eventLog;
-  const stored = eventLog.next - eventLog.first;
+  const { first, next, capacity } = filling;
+  const stored = next - first;
 
   return (
     <section className="section">
       <h2>{text.title}</h2>
-      <meter
-        className="meter"
-        min={0}
-        max={eventLog.capacity}
-        value={stored}
-        aria-label={text.meter}
-      />
+      <meter className="meter" min={0} max={capacity} value={stored} aria-label={text.meter} />
       <p className="hint">
-        {text.stored(stored, eventLog.capacity) +
-          (eventLog.first > 0 ? text.dropped(eventLog.first) : "")}
+        {text.stored(stored, capacity) + (first > 0 ? text.dropped(first) : "")}
       </p>
     </section>
   );

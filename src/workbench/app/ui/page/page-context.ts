@@ -29,11 +29,3 @@ export function useActions(): Actions {
 export function useAppStore<T>(selector: (state: AppState) => T): T {
   return useStore(usePage().store, selector);
 }
-
-/**
- * Renders the component again when the event log has grown. The log is changed in place, so
- * selecting the log itself would show no change.
- */
-export function useEventLogVersion(): number {
-  return useAppStore((state) => state.version);
-}
