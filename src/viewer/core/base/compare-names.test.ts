@@ -14,3 +14,13 @@ test("names are sorted as people do", () => {
     "node-10",
   ]);
 });
+
+test("numbered names are in the collator's order, among themselves and among others", () => {
+  const collator = new Intl.Collator("en", { numeric: true });
+  const numbers = ["", "0", "2", "02", "10", "2b", "9007199254740992", "9007199254740993"];
+  const names = ["", "n", "N", "node-", "node_"].flatMap((stem) => numbers.map((n) => stem + n));
+
+  for (const a of names) {
+    expect(names.map((b) => compareNames(a, b))).toEqual(names.map((b) => collator.compare(a, b)));
+  }
+});

@@ -24,6 +24,7 @@ export { copyString } from "./copy-string.ts";
 export { EditedText } from "./edited-text.ts";
 export { extended } from "./extended.ts";
 export { firstIndexWhere } from "./binary-search.ts";
+export { groupDigits } from "./group-digits.ts";
 export { compareNames } from "./compare-names.ts";
 export { copyRing, ringLength } from "./ring.ts";
 export { capital, terminalText, displayText } from "./text.ts";

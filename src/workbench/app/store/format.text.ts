@@ -1,5 +1,11 @@
 /** Figures as the page writes them: ages, instants, counts and bytes. */
-import { type Duration, type Instant, plural, since } from "../../../viewer/core/base/index.ts";
+import {
+  type Duration,
+  type Instant,
+  groupDigits,
+  plural,
+  since,
+} from "../../../viewer/core/base/index.ts";
 
 /** How long ago, no finer than an eye can follow: “0.4 s ago”, “12 s ago”, “3 min ago”. */
 export function formatAge(age: Duration): string {
@@ -76,9 +82,7 @@ function fraction(ms: number, decimals: Decimals): string {
 
 /** A whole number with thousands separators: “262,144”. */
 export function formatNumber(value: number): string {
-  const whole = Math.round(value);
-  // Most numbers need no separator, and Intl is slow. It would also give a negative zero its sign.
-  return Math.abs(whole) < 1_000 ? String(whole) : whole.toLocaleString("en");
+  return groupDigits(Math.round(value));
 }
 
 /** A count in at most six characters, for narrow columns: “12,345”, “123 k”, “4.6 M”. */
