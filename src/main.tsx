@@ -1,5 +1,5 @@
 /** The page's entry point. README.md in this folder follows a message from socket to screen. */
-import { StrictMode } from "react";
+import { StrictMode, startTransition } from "react";
 import { createRoot } from "react-dom/client";
 import { reportFailure } from "./workbench/app/browser/index.ts";
 import { mergeDoubleClicks } from "./viewer/app/input/double-click.ts";
@@ -16,12 +16,16 @@ const root = createRoot(element);
 async function start(): Promise<void> {
   try {
     const { store, actions, graph } = await startApp();
-    root.render(
-      <StrictMode>
-        <PageBoundary>
-          <App store={store} actions={actions} graph={graph} now={() => Date.now()} />
-        </PageBoundary>
-      </StrictMode>,
+
+    // As a transition, the first render comes in short tasks, and the socket can open between them.
+    startTransition(() =>
+      root.render(
+        <StrictMode>
+          <PageBoundary>
+            <App store={store} actions={actions} graph={graph} now={() => Date.now()} />
+          </PageBoundary>
+        </StrictMode>,
+      ),
     );
   } catch (error) {
     root.render(<PageFailure cause={reportFailure(error)} />);
