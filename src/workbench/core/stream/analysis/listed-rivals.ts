@@ -1,5 +1,5 @@
 /** The doubt about leaders that a new connection finds listed together. One of them may be dead. */
-import { type Instant, START, listOf } from "../../../../viewer/core/base/index.ts";
+import { type Instant, START, groupDigits, listOf } from "../../../../viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -15,7 +15,7 @@ export interface WatchedTime {
   readonly until: Instant;
 }
 
-export const TOO_MANY_MEMBERS = `health is judged only up to ${JUDGED_NODES_LIMIT.toLocaleString("en")} members`;
+export const TOO_MANY_MEMBERS = `health is judged only up to ${groupDigits(JUDGED_NODES_LIMIT)} members`;
 
 /** Undefined once their calls have had time to show who leads, or if their terms say so. */
 export function doubtOfRivals(
