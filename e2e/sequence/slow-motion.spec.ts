@@ -84,6 +84,7 @@ test("the latest messages leave during slow motion, and return after it", async 
     later(300),
     ...voters.map((voter) => event(voter, second, "vote")),
     nodechange("update", { uuid: second, state: "leader" }),
+    later(1_500),
   );
 
   await expect(pane).toContainText(toldWin("node-2", { shownBy: "change" }));

@@ -58,7 +58,7 @@ for (const { width, height, mode } of WINDOWS) {
 
     exporter.send(calm({ kind: "myraft", warning: WARNING }), later(1_000), become(5, "inactive"));
     exporter.send(later(1_000), become(1, "inactive"), become(2, "candidate"));
-    exporter.send(later(1_000), become(2, "leader"));
+    exporter.send(later(1_000), become(2, "leader"), later(2_000));
     await expect(sentence).toHaveText(
       pattern`^${winSource("johannes.*")}.*\. See the warning under Incidents\.$`,
     );
