@@ -18,7 +18,7 @@ export interface BenchPage {
 
 const SIZE = { width: 1280, height: 800 };
 const LOOK_MS = 50;
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 const REPORT_MS = 1_000;
 
 interface Evaluated {
@@ -84,7 +84,7 @@ export async function openPage(devtools: Devtools, pixelRatio: number): Promise<
     evaluate: async <T, A>(script: (argument: A) => T | Promise<T>, argument?: A) =>
       (await run(call(script, argument))) as T,
     until: async (script, argument) => {
-      const end = performance.now() + PATIENCE_MS;
+      const end = performance.now() + TIMEOUT_MS;
       // A script that fails was run too early: the page is not there yet.
       while ((await run(call(script, argument)).catch(() => false)) !== true) {
         if (performance.now() > end) {

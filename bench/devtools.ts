@@ -31,7 +31,7 @@ interface Pending {
 }
 
 /** Longer than any measurement takes that the page itself times. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 export async function connect(address: string): Promise<Devtools> {
   const socket = new WebSocket(address, { perMessageDeflate: false, maxPayload: 2 ** 28 });
@@ -69,7 +69,7 @@ export async function connect(address: string): Promise<Devtools> {
     send: <T>(method: string, params: object = {}, sessionId?: string) =>
       new Promise<T>((resolve, reject) => {
         last += 1;
-        const late = setTimeout(() => reject(new Error(`No answer to ${method}.`)), PATIENCE_MS);
+        const late = setTimeout(() => reject(new Error(`No answer to ${method}.`)), TIMEOUT_MS);
 
         pending.set(last, {
           resolve: (result) => {
@@ -86,7 +86,7 @@ export async function connect(address: string): Promise<Devtools> {
       }),
     onFailure: (session, listener) => void failures.set(session, listener),
     async next<T>(method: string) {
-      const signal = AbortSignal.timeout(PATIENCE_MS);
+      const signal = AbortSignal.timeout(TIMEOUT_MS);
       const [params] = (await once(events, method, { signal })) as [T];
       return params;
     },

@@ -25,7 +25,7 @@ const INPUT_EVERY_MS = 200;
 const ANSWER_MS = 100;
 /** The records of a full event log take 8 MB, its notes and the page itself the rest. */
 const HEAP_LIMIT_MB = 96;
-const PATIENCE_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 
 interface Outcome {
   readonly sent: Sent;
@@ -101,7 +101,7 @@ async function flood(sites: Sites, each: (typeof CASES)[number], seconds: number
 async function caughtUp(page: BenchPage, sent: Sent): Promise<number> {
   // A record for each message at least: each change of role is one.
   const begin = performance.now();
-  while (performance.now() - begin < PATIENCE_MS) {
+  while (performance.now() - begin < TIMEOUT_MS) {
     const records = await page.evaluate(() => window.raftglass.records);
     const now = performance.timeOrigin + performance.now();
     if (records >= sent.messages) return Math.max(0, now - sent.ended);

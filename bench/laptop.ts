@@ -24,7 +24,7 @@ const ELECTION_MS = sized({ tiny: 200, full: 7_000 });
 const DRAG_MS = sized({ tiny: 500, short: 3_000, full: 7_000 });
 /** At the start of a drag, an emulated GPU may stall for seconds. These frames are not counted. */
 const FIRST_FRAMES = sized({ tiny: 10, full: 20 });
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** Runs in the page. */
 function paintedFrames(): number {
@@ -42,7 +42,7 @@ async function timeDrag(page: BenchPage, act: Act): Promise<{ ms: number }> {
   const painted = (): Promise<number> => page.evaluate(paintedFrames);
   const watch = async (): Promise<number> => {
     const warm = (await painted()) + FIRST_FRAMES;
-    const end = performance.now() + PATIENCE_MS;
+    const end = performance.now() + TIMEOUT_MS;
     while ((await painted()) < warm && performance.now() < end) await sleep(100);
     const before = await painted();
     const readMainMs = await meterMainThread(page);

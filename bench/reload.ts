@@ -19,7 +19,7 @@ const RUNS = sized({ tiny: 1, short: 1, full: 5 });
 /** The page saves a chunk this often. */
 const CHUNK_MS = 2_000;
 const AFTERWARDS_MS = 500;
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 /** Its times count from the start of the session. `packed` is in Base64. */
 interface Chunk {
@@ -107,7 +107,7 @@ async function reload(site: string, session: Saved): Promise<Measured> {
   const cpuBefore = chromium.cpuMs();
 
   await Promise.all([
-    once(exporter, "connection", { signal: AbortSignal.timeout(PATIENCE_MS) }),
+    once(exporter, "connection", { signal: AbortSignal.timeout(TIMEOUT_MS) }),
     page.goto(`${site}?offline=off&exporter=${encodeURIComponent(url)}`),
   ]);
 

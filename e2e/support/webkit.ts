@@ -10,7 +10,7 @@ import { expect } from "@playwright/test";
 const DRIVER = "/usr/bin/WebKitWebDriver";
 const SCREEN = "/usr/bin/Xvfb";
 const ENTER = "\uE006";
-const PATIENCE = { timeout: 90_000, intervals: [100] };
+const TIMEOUT = { timeout: 90_000, intervals: [100] };
 
 export const HAS_WEBKIT = existsSync(DRIVER) && existsSync(SCREEN);
 export const NO_WEBKIT =
@@ -44,7 +44,7 @@ export class WebKit {
     await this.call("url", { url });
     // The driver may answer before the new page has replaced the old one.
     const hasArrived = () => this.evaluate("!window.isLeft").catch(() => false);
-    await expect.poll(hasArrived, PATIENCE).toBe(true);
+    await expect.poll(hasArrived, TIMEOUT).toBe(true);
   }
 
   /** The value of an expression in the page; a promise is awaited. */
@@ -62,7 +62,7 @@ export class WebKit {
     const focus = `[...document.querySelectorAll("button")].some((button) =>
       (button.ariaLabel ?? button.innerText).trim().startsWith(${JSON.stringify(name)}) &&
         (button.focus(), document.activeElement === button))`;
-    await expect.poll(() => this.evaluate(focus), { ...PATIENCE, message: name }).toBe(true);
+    await expect.poll(() => this.evaluate(focus), { ...TIMEOUT, message: name }).toBe(true);
     await this.press(ENTER);
   }
 
@@ -102,8 +102,8 @@ export class WebKit {
 
     this.#driver = spawn(DRIVER, [`--port=${port}`], { stdio: "ignore", detached: true, env });
     this.#url = `http://127.0.0.1:${port}`;
-    await expect.poll(() => this.call("status").catch(() => undefined), PATIENCE).toBeDefined();
-    const capabilities = { alwaysMatch: { timeouts: { script: PATIENCE.timeout } } };
+    await expect.poll(() => this.call("status").catch(() => undefined), TIMEOUT).toBeDefined();
+    const capabilities = { alwaysMatch: { timeouts: { script: TIMEOUT.timeout } } };
     const { sessionId } = (await this.call("session", { capabilities })) as { sessionId: string };
     this.#url += `/session/${sessionId}`;
     await this.call("window/rect", { width: 1_280, height: 840 });

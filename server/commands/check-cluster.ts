@@ -32,7 +32,7 @@ export async function checkCluster(
   const client = new ClusterClient(urls, mergedHandlers(check, end), {
     tap: (url) => senderHandlers(baseUrlOf(url), check, fields),
     look: {
-      patienceMs: seconds * 1_000,
+      timeoutMs: seconds * 1_000,
       onFound() {
         failure = undefined;
         cancelTimer = systemClock.after(seconds * 1_000, end);

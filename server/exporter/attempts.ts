@@ -9,7 +9,7 @@ import type { ProcessClock } from "../shared/clock.ts";
 import { type ConnectExporter, type ConnectionEnd, mayBeRefusal } from "./exporter-client.ts";
 
 /** An exporter that stays silent for this long may ignore our URL, and a command must answer soon. */
-export const QUERY_PATIENCE_MS = 1_500;
+export const QUERY_TIMEOUT_MS = 1_500;
 
 /** Returns a function that makes one attempt at each call. All are for the same exporter. */
 export function attemptsWith(
@@ -35,7 +35,7 @@ export function attemptsWith(
           onClose: (end) => socket.onClose(end),
         }),
       after: (milliseconds, call) => clock.after(milliseconds, call),
-      secondSocketMs: QUERY_PATIENCE_MS,
+      secondSocketMs: QUERY_TIMEOUT_MS,
       mayBeRefusal,
       onOpen: (lines) => handlers.onOpen(lines),
       onClose: (end) => handlers.onClose(end),

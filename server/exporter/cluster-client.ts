@@ -20,10 +20,10 @@ import { type ReconnectOptions, ReconnectingClient } from "./reconnecting-client
 interface ClusterOptions {
   /**
    * Set by commands that listen only briefly, such as `status`. The stream then begins with the
-   * exporter's past, and the client gives up if no message comes within `patienceMs`.
+   * exporter's past, and the client gives up if no message comes within `timeoutMs`.
    */
   readonly look?: {
-    readonly patienceMs: number;
+    readonly timeoutMs: number;
     /**
      * Called with the exporter in use, before any handler. `failed` explains each URL listed before
      * it.
@@ -84,13 +84,13 @@ export class ClusterClient {
     this.#handlers = handlers;
     this.#look = look;
     this.#tap = tap;
-    this.#cancelDeadline = look && clock.after(look.patienceMs, () => this.#giveUp());
+    this.#cancelDeadline = look && clock.after(look.timeoutMs, () => this.#giveUp());
 
     this.#merger = new Merger(urls[0] ?? "", {
       now,
       delay: this.#stalls.delay,
       timer: (milliseconds, fire) => clock.after(milliseconds, fire),
-      ...(look && { headStartMs: look.patienceMs / 4 }),
+      ...(look && { headStartMs: look.timeoutMs / 4 }),
       connect: (url, events) => this.#connect(url, events),
       onPast: (past, at) => this.#tellPast(past, at),
       onFrame: ({ at, wire }) => this.#begin(at).onText(wire, at),

@@ -1,7 +1,7 @@
 /** Finds out whether an exporter admits a browser's page, by sending that page's Origin. */
 import { hasBlockedPort } from "../../src/viewer/core/relay/index.ts";
 import { systemClock } from "../shared/clock.ts";
-import { QUERY_PATIENCE_MS, attemptsWith } from "./attempts.ts";
+import { QUERY_TIMEOUT_MS, attemptsWith } from "./attempts.ts";
 import { type ConnectionProblem, baseUrlOf } from "./connection-problem.ts";
 import {
   type ConnectExporter,
@@ -82,7 +82,7 @@ function visit(url: string, { origin, asksPast, stop }: TestOptions): Promise<Vi
       onBinary: () => finish({}),
       onTooLong: () => finish({}),
       onOpen() {
-        timer = setTimeout(() => finish({}), QUERY_PATIENCE_MS);
+        timer = setTimeout(() => finish({}), QUERY_TIMEOUT_MS);
       },
       onClose: (end) => finish({ end }),
     });

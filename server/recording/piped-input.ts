@@ -62,12 +62,12 @@ export async function storeInput(
   try {
     for (;;) {
       const hasWaited = began !== undefined && performance.now() - began > LIVE_AFTER_MS;
-      const patience = began === undefined || isFile ? Infinity : hasWaited ? 0 : QUIET_MS;
+      const timeout = began === undefined || isFile ? Infinity : hasWaited ? 0 : QUIET_MS;
 
       const got: IteratorResult<Buffer> | "quiet" = await Promise.race([
         next,
         stopped,
-        quietAfter(patience),
+        quietAfter(timeout),
       ]);
 
       const isWhole = got !== "quiet" && got.done === true;

@@ -13,7 +13,7 @@ export function openBridge<Flags extends BridgeFlags>(
   kind: BridgeKind<Flags>,
   urls: readonly string[],
   flags: Flags,
-  look: Pick<OpenBridgeOptions<Flags>, "patienceMs" | "hasAnswered"> = {},
+  look: Pick<OpenBridgeOptions<Flags>, "timeoutMs" | "hasAnswered"> = {},
 ): Promise<Result<Bridge, string>> {
   const { env: environment } = process;
   const clocks = { clock: systemClock, wallClock: () => Date.now() };

@@ -38,7 +38,7 @@ export interface OpenBridgeOptions<Flags> {
    * How long to wait for a first response. Only `status` sets it, and counters are then read more
    * often.
    */
-  readonly patienceMs?: number | undefined;
+  readonly timeoutMs?: number | undefined;
   /** One of the URLs is known to be right. */
   readonly hasAnswered?: boolean;
 }

@@ -48,18 +48,18 @@ interface PollOptions {
   readonly clock: ProcessClock;
   /** Starts a round's requests. Each promise resolves with the result stored and never rejects. */
   readonly poll: () => readonly Promise<void>[];
-  /** Called when a round is complete, after `PATIENCE_MS`, and for each response after that. */
+  /** Called when a round is complete, after `TIMEOUT_MS`, and for each response after that. */
   readonly onUpdate: () => void;
 }
 
 /** After this time a round is reported without the slower members. */
-const PATIENCE_MS = 50;
+const TIMEOUT_MS = 50;
 
 /** Starts polling at once. Returns a function that stops it. */
 export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): () => void {
   let isOver = false;
   let undoNext = (): void => {};
-  let undoPatience = (): void => {};
+  let cancelTimeout = (): void => {};
 
   const round = (): void => {
     const began = clock.now();
@@ -67,7 +67,7 @@ export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): (
     let isReported = false;
 
     const report = (): void => {
-      undoPatience();
+      cancelTimeout();
       if (isReported || isOver) return;
       isReported = true;
       onUpdate();
@@ -76,7 +76,7 @@ export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): (
       undoNext = clock.after(Math.max(0, began + everyMs - clock.now()), round);
     };
 
-    undoPatience = clock.after(PATIENCE_MS, report);
+    cancelTimeout = clock.after(TIMEOUT_MS, report);
     // Reports a late response at once instead of with the next round.
     for (const answer of answers) {
       void answer.then(() => {
@@ -91,6 +91,6 @@ export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): (
   return () => {
     isOver = true;
     undoNext();
-    undoPatience();
+    cancelTimeout();
   };
 }

@@ -11,7 +11,7 @@ export class ProgramError extends Error {
 export interface ChildProgram {
   readonly input: Writable;
   /** The next piece of stdout; undefined after a successful end. Throws a `ProgramError`. */
-  next(patienceMs?: number): Promise<Buffer | undefined>;
+  next(timeoutMs?: number): Promise<Buffer | undefined>;
   kill(): void;
 }
 
@@ -68,13 +68,13 @@ export function startProgram(
   child.stdout.on("readable", () => {});
   const pieces: AsyncIterator<Buffer> = child.stdout[Symbol.asyncIterator]();
 
-  const next = async (patienceMs?: number): Promise<Buffer | undefined> => {
+  const next = async (timeoutMs?: number): Promise<Buffer | undefined> => {
     const giveUp = (): void => {
-      failure = new ProgramError(`no answer in ${(patienceMs ?? 0) / 1_000} s`);
+      failure = new ProgramError(`no answer in ${(timeoutMs ?? 0) / 1_000} s`);
       kill();
     };
 
-    const timer = patienceMs === undefined ? undefined : setTimeout(giveUp, patienceMs);
+    const timer = timeoutMs === undefined ? undefined : setTimeout(giveUp, timeoutMs);
     try {
       const piece = await pieces.next().catch(() => undefined);
       stop.throwIfAborted();

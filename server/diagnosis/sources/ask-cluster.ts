@@ -32,12 +32,12 @@ interface FoundKind {
 }
 
 /** How long to wait for a server's first response, unless `--for` allows more. */
-const PATIENCE_MS = 2_500;
+const TIMEOUT_MS = 2_500;
 const SLOWEST_POLL_MS = 1_000;
 const ANY_SERVER = { server: "a member", port: "2379", hasPath: true } as const;
 
-function patienceOf(flags: ClusterFlags): number {
-  return Math.max(PATIENCE_MS, (flags.for ?? 0) * 1_000);
+function timeoutOf(flags: ClusterFlags): number {
+  return Math.max(TIMEOUT_MS, (flags.for ?? 0) * 1_000);
 }
 
 /**
@@ -58,14 +58,14 @@ export async function kindAt(
   if (!urls.ok) return urls;
 
   const tls = await readTls(flags);
-  return tls.ok ? askForKind(urls.value, tls.value, patienceOf(flags)) : tls;
+  return tls.ok ? askForKind(urls.value, tls.value, timeoutOf(flags)) : tls;
 }
 
 /** Asks the servers what they are, at paths that need no password. */
 async function askForKind(
   urls: readonly string[],
   tls: TlsKeys,
-  patienceMs: number,
+  timeoutMs: number,
 ): Promise<Result<FoundKind, string>> {
   const servers = urls.map((url) => ({ url, client: createHttpClient(url, tls) }));
   const failures = new Map<string, RequestFailure>();
@@ -94,7 +94,7 @@ async function askForKind(
     void Promise.all(asked).then(() => resolve(undefined));
   });
 
-  const wait = () => inTime(found, { clock, patienceMs });
+  const wait = () => inTime(found, { clock, timeoutMs });
   // If no server has responded at all, this machine may be the slow one, so wait once more.
   const kind = (await wait()) ?? (failures.size === 0 ? await wait() : undefined);
   for (const { client } of servers) client.close();
@@ -123,7 +123,7 @@ export async function askCluster(
     kind,
     urls,
     { ...flags, every },
-    { patienceMs: patienceOf(flags), hasAnswered },
+    { timeoutMs: timeoutOf(flags), hasAnswered },
   );
   if (!opened.ok) return fail({ sentence: opened.error });
 

@@ -36,7 +36,7 @@ export async function listenToExporters(
   const connect: ConnectSource = (handlers) => {
     client = new ClusterClient(urls, handlers, {
       look: {
-        patienceMs: seconds * 1_000,
+        timeoutMs: seconds * 1_000,
         onFound(url, failed) {
           source = baseUrlOf(url);
           problems = failed;

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { type RaftLog, readLog } from "./etcd-log.ts";
 import { type Gate, openGate } from "./gates.ts";
 import { freePorts } from "./free-ports.ts";
-import { PATIENCE_MS, type ServerProcess, eventually, freeFolder, startServer } from "./servers.ts";
+import { TIMEOUT_MS, type ServerProcess, eventually, freeFolder, startServer } from "./servers.ts";
 
 export interface EtcdNode {
   readonly name: string;
@@ -216,7 +216,7 @@ export class EtcdCluster {
       return server !== undefined && (last === undefined || last.to < Date.now());
     });
     const endpoints = alive.map(({ clientUrl }) => clientUrl).join(",");
-    const options = { env: { ...process.env, ETCDCTL_API: "3" }, timeout: PATIENCE_MS };
+    const options = { env: { ...process.env, ETCDCTL_API: "3" }, timeout: TIMEOUT_MS };
     const all = ["--endpoints", endpoints, ...CTL_TIMEOUTS, ...this.ctlWords, ...words];
     return (await run("etcdctl", all, options)).stdout;
   }

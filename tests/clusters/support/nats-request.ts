@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { onTestFinished } from "vitest";
-import { PATIENCE_MS } from "./servers.ts";
+import { TIMEOUT_MS } from "./servers.ts";
 
 export interface NatsRequest {
   readonly port: number;
@@ -15,7 +15,7 @@ export interface NatsRequest {
 
 /** The reply's JSON; fails when the server refuses, or none comes in time. */
 export async function requestOfNats(request: NatsRequest): Promise<unknown> {
-  const { port, login, subject, body, withinMs = PATIENCE_MS } = request;
+  const { port, login, subject, body, withinMs = TIMEOUT_MS } = request;
   const socket = connect(port, "127.0.0.1");
   onTestFinished(() => void socket.destroy());
   await once(socket, "connect");

@@ -15,7 +15,7 @@ import {
 } from "../../../src/viewer/core/protocol/index.ts";
 import { folderOf } from "../../support/server/temporary.ts";
 import { addressIn, startCommand } from "../../support/server/run-command.ts";
-import { PATIENCE_MS } from "./servers.ts";
+import { TIMEOUT_MS } from "./servers.ts";
 import { IS_TIMED } from "./timed.ts";
 
 /** A belief from that moment on, Unix time in milliseconds. */
@@ -43,7 +43,7 @@ export interface Picture {
     what: string,
     holds: Holds,
     since?: number,
-    patienceMs?: number,
+    timeoutMs?: number,
   ) => Promise<number>;
   /** What the command said on stderr. */
   readonly stderr: readonly string[];
@@ -120,7 +120,7 @@ export async function watchThroughBridge(words: readonly string[]): Promise<Pict
     refused,
     now: () => cluster,
     node: (uuid) => cluster.nodes.get(uuid),
-    until: (what, holds, since = Date.now(), patienceMs = PATIENCE_MS) =>
+    until: (what, holds, since = Date.now(), timeoutMs = TIMEOUT_MS) =>
       new Promise((resolve, reject) => {
         const end = (): void => {
           clearTimeout(timer);
@@ -137,8 +137,8 @@ export async function watchThroughBridge(words: readonly string[]): Promise<Pict
         const timer = setTimeout(() => {
           end();
           const nodeTexts = [...cluster.nodes.values()].map(wordsOf).join("; ");
-          reject(new Error(`not believed in ${patienceMs} ms: ${what}. Shown: ${nodeTexts}`));
-        }, patienceMs);
+          reject(new Error(`not believed in ${timeoutMs} ms: ${what}. Shown: ${nodeTexts}`));
+        }, timeoutMs);
 
         waiting.add(look);
         look();

@@ -8,7 +8,7 @@ import { requireValue } from "../../../src/viewer/core/base/index.ts";
 import { type BecameLeader, readNewLeaders } from "./rabbitmq-log.ts";
 import { type RabbitNode, SCRIPTS, commonEnvironment, launch, plan } from "./rabbitmq-node.ts";
 import { freePorts } from "./free-ports.ts";
-import { PATIENCE_MS, eventually, freeFolder, startServer } from "./servers.ts";
+import { TIMEOUT_MS, eventually, freeFolder, startServer } from "./servers.ts";
 import { type QueueMemberStatus, readQueueStatus } from "./rabbitmq-status.ts";
 
 export interface RabbitOptions {
@@ -181,7 +181,7 @@ export class RabbitCluster {
   private async send(method: string, path: string, body: string): Promise<void> {
     const { url } = this.led().length === 0 ? firstOf(this) : this.leader();
     const headers = { ...HEADERS, "Content-Type": "application/json" };
-    const signal = AbortSignal.timeout(PATIENCE_MS);
+    const signal = AbortSignal.timeout(TIMEOUT_MS);
     const answer = await fetch(`${url}${path}`, { method, body, headers, signal });
     if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`);
     await answer.text();
@@ -199,7 +199,7 @@ export class RabbitCluster {
     script: string,
     ...words: readonly string[]
   ): Promise<string> {
-    const options = { env: { ...process.env, ...node.environment }, timeout: PATIENCE_MS };
+    const options = { env: { ...process.env, ...node.environment }, timeout: TIMEOUT_MS };
     return (await run(join(SCRIPTS, script), ["-n", node.name, ...words], options)).stdout;
   }
 }

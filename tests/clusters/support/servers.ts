@@ -80,14 +80,14 @@ export function processorTime(pid: number): number {
 }
 
 /** The limit of a wait. It only matters when a test fails, so it allows for a very busy machine. */
-export const PATIENCE_MS = 60_000;
+export const TIMEOUT_MS = 60_000;
 const RETRY_MS = IS_TIMED ? 20 : 100;
 
 /** Retries until `ask` returns a value. Fails with `what` after the limit, even if `ask` hangs. */
 export async function eventually<T>(
   what: string,
   ask: () => Promise<T | undefined> | T | undefined,
-  withinMs = PATIENCE_MS,
+  withinMs = TIMEOUT_MS,
 ): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_, reject) => {

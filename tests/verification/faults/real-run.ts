@@ -11,7 +11,7 @@ import type { Schedule } from "./schedule.ts";
 import type { Observations } from "./truth.ts";
 
 const STEP_MS = 100;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 /** The truth of a second depends on what follows it. */
 const AFTERMATH_MS = 1_500;
 
@@ -72,7 +72,7 @@ async function play(schedule: Schedule, cluster: PlayedCluster): Promise<Observa
 }
 
 async function waitFor(what: string, hasCome: () => boolean): Promise<void> {
-  for (const end = Date.now() + PATIENCE_MS; !hasCome(); await sleep(STEP_MS)) {
+  for (const end = Date.now() + TIMEOUT_MS; !hasCome(); await sleep(STEP_MS)) {
     if (Date.now() > end) throw new Error(`Waited a minute in vain for ${what}.`);
   }
 }

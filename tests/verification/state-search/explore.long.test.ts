@@ -10,7 +10,7 @@ import { shortOrLong } from "../../support/core/long.ts";
 
 const ENOUGH = 1_000_000;
 /** Allows for slow machines. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 const RULES = ["paper", "etcd"] as const;
 
@@ -32,7 +32,7 @@ test.each(RULES)(
 
     expect([...missing]).toEqual([]);
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );
 
 /** The plain search is slow: the short form compares only the last. */
@@ -55,7 +55,7 @@ test.each(shortOrLong(COMPARED.slice(-1), COMPARED))(
       expect([nearest.worlds, least.worlds], rules).toEqual([worlds, worlds]);
     }
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );
 
 test.each<readonly [FaultId, string, number]>([
@@ -69,5 +69,5 @@ test.each<readonly [FaultId, string, number]>([
     const { violation, path } = explore({ ...TWO_LEADERS, broken: [id] }, ENOUGH);
     expect([violation?.invariant, path.length]).toEqual([fell, moves]);
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );

@@ -31,21 +31,21 @@ export function createSingleRequest(clock: ProcessClock) {
 }
 
 /** How long to wait for a server, if that is less than the request's own timeout. */
-export interface Patience {
+export interface Timeout {
   readonly clock: ProcessClock;
   /** If this is absent, the request's own timeout applies. */
-  readonly patienceMs?: number | undefined;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** Waits for `work`, or returns undefined if it takes too long. The work is not cancelled. */
 export async function inTime<T>(
   work: Promise<T>,
-  { clock, patienceMs }: Patience,
+  { clock, timeoutMs }: Timeout,
 ): Promise<T | undefined> {
-  if (patienceMs === undefined) return work;
+  if (timeoutMs === undefined) return work;
   let cancel = (): void => {};
   const late = new Promise<undefined>((resolve) => {
-    cancel = clock.after(patienceMs, () => resolve(undefined));
+    cancel = clock.after(timeoutMs, () => resolve(undefined));
   });
   return Promise.race([work, late]).finally(cancel);
 }

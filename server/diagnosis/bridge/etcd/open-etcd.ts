@@ -6,7 +6,7 @@ import { parseEndpoints } from "../client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import type { HttpClient, TlsKeys } from "../client/http-client.ts";
 import { TEXT, objectWith, validate } from "../../../../src/viewer/core/base/schemas.ts";
-import { type Patience, SILENT_AFTER_MS, inTime } from "../client/pacing.ts";
+import { type Timeout, SILENT_AFTER_MS, inTime } from "../client/pacing.ts";
 import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 import { createPollingBridge } from "../polled-cluster.ts";
 import { ETCD_ENDPOINT, createEtcdClient } from "./etcd-client.ts";
@@ -19,7 +19,7 @@ import { createEtcdCluster } from "./etcd-cluster.ts";
 export async function openEtcd(
   options: OpenBridgeOptions<BridgeFlags & CredentialFlags>,
 ): Promise<Result<Bridge, string>> {
-  const { flags, environment, clock, wallClock, patienceMs } = options;
+  const { flags, environment, clock, wallClock, timeoutMs } = options;
   const urls = parseEndpoints(options.urls, flags, ETCD_ENDPOINT);
   if (!urls.ok) return urls;
 
@@ -35,7 +35,7 @@ export async function openEtcd(
     targets: urls.value.map((url) => ({ url })),
     ask: ({ url }) => askMember(url, tls, session, options),
     conflictOf: (a, b) => (areRelated(a.list, b.list) ? undefined : DIFFERENT_CLUSTERS),
-    triesTwice: patienceMs !== undefined,
+    triesTwice: timeoutMs !== undefined,
     hasAnswered: options.hasAnswered,
     notFound: "No etcd cluster was found.",
     advice: { learner: "Give the URL of a voting member." },
@@ -57,8 +57,8 @@ export async function openEtcd(
   const { version, list } = first;
   const { value: written } = urls;
   const roster = { list, known, written, tls, session, clock, wallClock };
-  const cluster = createEtcdCluster(roster, patienceMs !== undefined);
-  await inTime(Promise.all(cluster.poll()), { clock, patienceMs: patienceMs && SILENT_AFTER_MS });
+  const cluster = createEtcdCluster(roster, timeoutMs !== undefined);
+  await inTime(Promise.all(cluster.poll()), { clock, timeoutMs: timeoutMs && SILENT_AFTER_MS });
 
   return ok(
     createPollingBridge(cluster, options, (_count, members) => ({
@@ -91,15 +91,15 @@ async function askMember(
   url: string,
   tls: TlsKeys,
   session: EtcdSession,
-  patience: Patience,
+  timeout: Timeout,
 ): Promise<Result<FoundEtcd, RequestFailure>> {
   const client = createEtcdClient(url, tls, [url]);
   try {
     const status =
-      (await inTime(requestFullStatus({ client, session }), patience)) ?? fail(NO_ANSWER);
+      (await inTime(requestFullStatus({ client, session }), timeout)) ?? fail(NO_ANSWER);
     if (!status.ok) return status;
 
-    const answer = (await inTime(session.call(client, "MemberList"), patience)) ?? fail(NO_ANSWER);
+    const answer = (await inTime(session.call(client, "MemberList"), timeout)) ?? fail(NO_ANSWER);
     const list = answer.ok ? readMembers(answer.value) : answer;
     if (!list.ok) {
       const { error } = list;

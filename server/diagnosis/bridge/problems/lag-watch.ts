@@ -9,7 +9,7 @@ import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../
 import { HOLD_MS, answers } from "./symptoms.ts";
 
 /** A lag of few entries gets more time, because polled indexes trail even in a healthy cluster. */
-const FEW = { entries: 100, patienceMs: 15_000 };
+const FEW = { entries: 100, timeoutMs: 15_000 };
 /** RabbitMQ's metrics for a member may be this old. */
 const FIGURES_AGE_MS = 10_000;
 
@@ -45,8 +45,8 @@ export function createLagWatch(): (facts: ClusterFacts) => readonly Symptom[] {
       const lacked = commits.firstLacked(has);
       const since = Math.max(lacked?.time ?? at, laggingSince.get(member.id) ?? -Infinity);
       const lateMs = at - since - (program === "rabbitmq" ? FIGURES_AGE_MS : 0);
-      const patienceMs = committed - has < FEW.entries ? FEW.patienceMs : REPLICATION_TIMEOUT_MS;
-      if (lateMs < patienceMs && !isFarBehind(has, committed)) return [];
+      const timeoutMs = committed - has < FEW.entries ? FEW.timeoutMs : REPLICATION_TIMEOUT_MS;
+      if (lateMs < timeoutMs && !isFarBehind(has, committed)) return [];
 
       const about = { members: [member.id], amount: committed - has, holdMs: HOLD_MS };
       const evidence = [{ text, note: `${member.name}, whose leader is ${leader.name}` }];

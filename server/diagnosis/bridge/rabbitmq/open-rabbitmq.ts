@@ -73,7 +73,7 @@ export async function openRabbit(
   });
 
   // The start does not wait for members whose figures can't be reached.
-  await inTime(Promise.all(cluster.poll()), { clock, patienceMs: FIRST_FIGURES_MS });
+  await inTime(Promise.all(cluster.poll()), { clock, timeoutMs: FIRST_FIGURES_MS });
   const queue = displayText(flags.queue);
   const complaints = hasStatisticsOff
     ? [...failures, `${first.api.url} ${STATISTICS_OFF}`]

@@ -104,8 +104,8 @@ export async function* logLines(
   // one.
   const linesIn = (text: string): string[] => text.match(/^\d{4}-\d\d-\d\dT[^\n]*\n/gm) ?? [];
   try {
-    const patienceMs = mode === "follow" ? undefined : PROGRAM_TIMEOUT_MS;
-    for await (const piece of kubectl(words, query, stop, patienceMs)) {
+    const timeoutMs = mode === "follow" ? undefined : PROGRAM_TIMEOUT_MS;
+    for await (const piece of kubectl(words, query, stop, timeoutMs)) {
       yield linesIn(decoder.add(piece));
     }
     // Only a finished run's last line is complete. Otherwise the next request brings it whole.
@@ -121,7 +121,7 @@ async function* kubectl(
   words: readonly string[],
   { namespace, context }: PodQuery,
   stop: AbortSignal,
-  patienceMs: number | undefined,
+  timeoutMs: number | undefined,
 ): AsyncGenerator<Buffer> {
   const scope = Object.entries({ namespace, context }).flatMap(([option, value]) =>
     value === undefined ? [] : [`--${option}=${value}`],
@@ -130,10 +130,10 @@ async function* kubectl(
   program.input.end();
 
   try {
-    let piece = await program.next(patienceMs);
+    let piece = await program.next(timeoutMs);
     while (piece !== undefined) {
       yield piece;
-      piece = await program.next(patienceMs);
+      piece = await program.next(timeoutMs);
     }
   } finally {
     program.kill();

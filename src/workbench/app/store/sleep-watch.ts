@@ -13,7 +13,7 @@ import { isRelayed } from "./connection-phase.ts";
  */
 const LONG_SLEEP_MS = 30_000;
 /** How long the page listens after waking, before it doubts the connection. */
-const PATIENCE_MS = 3_000;
+const TIMEOUT_MS = 3_000;
 
 type Machine = Pick<BrowserEnvironment, "now" | "sleeps" | "delay">;
 
@@ -58,6 +58,6 @@ export class SleepWatch {
     const machineNow = this.#machine.now();
     const awakeMs = machineNow - sleep.to;
     const listenedMs = awakeMs - delay.lostWithin(awakeMs);
-    return listenedMs < PATIENCE_MS ? undefined : instant(now - (machineNow - sleep.from));
+    return listenedMs < TIMEOUT_MS ? undefined : instant(now - (machineNow - sleep.from));
   }
 }

@@ -9,7 +9,7 @@ import { playScript } from "./play-script.ts";
 
 const BUDGET = { seeds: 60, steps: 2_500 };
 /** Allows for slow machines. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 const RULES = ["paper", "etcd"] as const;
 
@@ -25,7 +25,7 @@ test.each(RULES.flatMap((rules) => FAULTS.map((fault) => ({ ...fault, rules, fau
     );
     expect(again).toEqual(found.violation);
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );
 
 describe.each(RULES)("by the rules of %s", (rules) => {
@@ -45,7 +45,7 @@ test.each(RULES)(
       expect(run.actions.length, `seed ${seed}`).toBeGreaterThan(0);
     }
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );
 
 test(
@@ -59,5 +59,5 @@ test(
     expect(violationIn(run, ["ElectionSafety"])?.invariant).toBe("ElectionSafety");
     expect(decodeRun(encodeRun(run))).toEqual({ ok: true, value: run });
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );

@@ -24,10 +24,10 @@ interface MatchCache {
 
 /**
  * The cache's policy. It stores one in `oneIn` new messages, up to `most` messages of at most
- * `letters` characters. After `patience` misses in a row only one in `seldom` messages is looked
+ * `letters` characters. After `mostMisses` misses in a row only one in `seldom` messages is looked
  * up, which keeps the cache cheap for logs without repeats.
  */
-const CACHE = { oneIn: 7, most: 200, letters: 1_000, patience: 2_000, seldom: 61 } as const;
+const CACHE = { oneIn: 7, most: 200, letters: 1_000, mostMisses: 2_000, seldom: 61 } as const;
 const cacheOf = memoizeWeak((): MatchCache => ({ known: new Map(), misses: 0 }));
 let unknown = 0;
 
@@ -47,8 +47,8 @@ export function firstMatch<Line extends Row>(
   const { known } = cache;
   cache.misses += 1;
   const { misses } = cache;
-  const isPatient = misses < CACHE.patience;
-  if (!isPatient && misses % CACHE.seldom !== 0) return search(table, message);
+  const isUseful = misses < CACHE.mostMisses;
+  if (!isUseful && misses % CACHE.seldom !== 0) return search(table, message);
 
   const remembered = known.get(message) as Match<Line> | false | undefined;
   if (remembered !== undefined) {

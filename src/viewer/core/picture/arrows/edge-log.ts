@@ -1,6 +1,6 @@
 /** Measures how one directed edge has been used, which decides how its arrow looks. */
 import { type EventLog, isLostAt } from "../../event-log/index.ts";
-import { SHORTEST_MS, findPatienceMs, isDense } from "./patience.ts";
+import { SHORTEST_MS, findTimeoutMs, isDense } from "./fade-timeout.ts";
 
 /** Traffic is measured over this time, and an edge that is unused for as long turns grey. */
 export const RECENT_MS = 10_000;
@@ -28,7 +28,7 @@ export interface EdgeUse {
   /** When its last message was drawn. */
   readonly lastAt: number;
   /** For how long after that it counts as used. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   /** The most common kind. Recent requests take precedence over replies. */
   readonly kind: number;
   /** The sequence number of the latest message of that kind. */
@@ -152,11 +152,11 @@ export class EdgeLog {
 
     // A busy edge is measured in every frame, so spare it the list.
     const isBusy = count > PAUSES && isDense(longestPauseMs);
-    const patienceMs = isBusy ? SHORTEST_MS : findPatienceMs(this.#listPauses(eventLog));
+    const timeoutMs = isBusy ? SHORTEST_MS : findTimeoutMs(this.#listPauses(eventLog));
 
     return {
       lastAt,
-      patienceMs: Math.min(RECENT_MS, patienceMs),
+      timeoutMs: Math.min(RECENT_MS, timeoutMs),
       kind,
       latest: records.findLast((seq) => columns.kind[seq & mask] === kind) ?? -1,
       // Round to half pixels, so that steady heartbeats don't change the width.

@@ -26,14 +26,14 @@ export function saveSettings(settings: AlarmSettings): void {
 export function parseSettings(json: unknown): AlarmSettings {
   if (typeof json !== "object" || json === null) return DEFAULTS;
   const patienceMs: unknown = Reflect.get(json, "patienceMs");
-  const isPatience = typeof patienceMs === "number" && isAllowedThreshold(patienceMs);
+  const isTimeout = typeof patienceMs === "number" && isAllowedThreshold(patienceMs);
   return {
-    ...(isPatience && { patienceMs }),
+    ...(isTimeout && { patienceMs }),
     notify: Reflect.get(json, "notify") === true,
     sound: Reflect.get(json, "sound") === true,
   };
 }
 
-export function isAllowedThreshold(patienceMs: number): boolean {
-  return patienceMs >= MIN_LEADERLESS_MS && patienceMs <= MAX_LEADERLESS_MS;
+export function isAllowedThreshold(timeoutMs: number): boolean {
+  return timeoutMs >= MIN_LEADERLESS_MS && timeoutMs <= MAX_LEADERLESS_MS;
 }

@@ -8,10 +8,10 @@ import { MemberRecords } from "./member-records.ts";
 interface Series {
   readonly caller: string;
   readonly calls: Calls;
-  /** The patience with the previous leader, or 0. */
+  /** The timeout for the previous leader, or 0. */
   readonly inheritedMs: number;
   /** How long a pause may be, and when that was worked out. */
-  patienceMs: number;
+  timeoutMs: number;
   judgedAt: number;
 }
 
@@ -35,13 +35,13 @@ export class HeartbeatRecords extends MemberRecords<LastHeartbeat> {
     if (at - series.judgedAt >= GRAIN_MS) {
       series.judgedAt = at;
       const inheritedMs = at - calls.from < LEARNING_MS ? series.inheritedMs : 0;
-      series.patienceMs =
+      series.timeoutMs =
         isExpected && calls.areRegular
           ? Math.max(OVERDUE.minMs, inheritedMs, OVERDUE.pauses * calls.expectedPauseMs)
           : Infinity;
     }
 
-    const overdueAt = at + series.patienceMs;
+    const overdueAt = at + series.timeoutMs;
     this.add(target, { reportedAt: at, caller: source, overdueAt }, GRAIN_MS);
   }
 
@@ -50,10 +50,10 @@ export class HeartbeatRecords extends MemberRecords<LastHeartbeat> {
     if (last?.caller === caller) return last;
 
     if (this.#series.size >= SERIES_LIMIT) this.#series.clear();
-    const { patienceMs = Infinity } = last ?? {};
-    const inheritedMs = patienceMs < Infinity ? patienceMs : (last?.inheritedMs ?? 0);
+    const { timeoutMs = Infinity } = last ?? {};
+    const inheritedMs = timeoutMs < Infinity ? timeoutMs : (last?.inheritedMs ?? 0);
     const calls = new Calls(at, 0, inheritedMs > 0);
-    const series = { caller, calls, inheritedMs, patienceMs: Infinity, judgedAt: at };
+    const series = { caller, calls, inheritedMs, timeoutMs: Infinity, judgedAt: at };
     this.#series.set(member, series);
     return series;
   }

@@ -295,8 +295,8 @@ function beginDoubt({ begin }: OngoingElection, update: ClusterUpdate): Doubt {
   const ending: Ending = { end: instant(Math.max(begin, confirmedAt)), cutOff: true };
   if (changes.some(awaitsRole)) return { until: at + LATE_ROLE_MS, ending, expectsWinner: true };
   // Logs may lack the lines of a whole reign.
-  const patience = originTraits(origin).isLogs ? 0 : DOUBT_MS;
-  return { until: at + patience, ending, expectsWinner: false };
+  const timeout = originTraits(origin).isLogs ? 0 : DOUBT_MS;
+  return { until: at + timeout, ending, expectsWinner: false };
 }
 
 /** A leader that merely comes into sight may have led throughout the doubt. */

@@ -17,7 +17,7 @@ export function isDense(longestPauseMs: number): boolean {
  * heartbeat each second that is 2.5 s, whatever other messages come between them. Irregular traffic
  * may just be pausing, so it gets Infinity.
  */
-export function findPatienceMs(pausesMs: readonly number[]): number {
+export function findTimeoutMs(pausesMs: readonly number[]): number {
   if (pausesMs.length < REGULAR.times) return Infinity;
 
   let longestMs = 0;
