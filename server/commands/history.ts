@@ -322,7 +322,7 @@ async function analyseRecording(
 
 function hasFallenSilent({ history: { observer }, end }: RecordingHistory, stoppedAt = 0): boolean {
   const age = duration(Math.max(0, stoppedAt - end));
-  return sourceFreshness(age, observer.pace.likelyPause, observer.cluster) !== "live";
+  return sourceFreshness(age, observer.pace.likelyInterval, observer.cluster) !== "live";
 }
 
 /** Writes the recording that `--output` asks for. Returns an error message if that fails. */

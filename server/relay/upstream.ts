@@ -70,11 +70,11 @@ export class Upstream {
   /** The state of this connection, as it is reported to viewers. */
   link(): ExporterLink {
     const quietMs = this.lastFrameAge();
-    const { usualPause } = this.#pace;
+    const { usualInterval } = this.#pace;
     return {
       connected: this.isOpen,
       ...(quietMs !== undefined && { quietMs }),
-      ...(usualPause !== undefined && { usualPauseMs: usualPause }),
+      ...(usualInterval !== undefined && { usualPauseMs: usualInterval }),
     };
   }
 
@@ -82,8 +82,8 @@ export class Upstream {
   isSound(): boolean {
     const quietMs = this.lastFrameAge();
     if (!this.isOpen || quietMs === undefined || this.#frames === 0) return false;
-    const { isRegular, usualPause } = this.#pace;
-    return !isRegular || freshnessOf(duration(quietMs), usualPause) !== "silent";
+    const { isRegular, usualInterval } = this.#pace;
+    return !isRegular || freshnessOf(duration(quietMs), usualInterval) !== "silent";
   }
 
   close(): void {

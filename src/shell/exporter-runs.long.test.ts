@@ -27,9 +27,9 @@ it.each([
   const { header, live, store } = watchRun(name, until);
   expect(header).toMatch(says);
   const { cluster, pace } = new PastObserver(live.journal).at(live.liveTime());
-  expect([cluster, pace.usualPause]).toEqual([
+  expect([cluster, pace.usualInterval]).toEqual([
     store.getState().cluster,
-    store.getState().usualPause,
+    store.getState().usualInterval,
   ]);
 });
 

@@ -82,7 +82,7 @@ export function summarizeFigures(store: AppStore, eventLog: EventLog, at: Instan
     lastFrameAt,
     openedAt,
     lastMessageAt,
-    usualPause,
+    usualInterval,
     tableCluster,
     version,
   } = store.getState();
@@ -103,7 +103,7 @@ export function summarizeFigures(store: AppStore, eventLog: EventLog, at: Instan
       lastFrameAt,
       openedAt,
       lastMessageAt,
-      usualPause,
+      usualInterval,
     },
     version,
     records: eventLog.next,

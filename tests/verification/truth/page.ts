@@ -161,7 +161,7 @@ export class Page {
       }
 
       const saidAt = idleSince(this.#store.getState(), this.#now) ?? confirmedTime(this.#session);
-      const countsTo = saidAt + silenceLimits(pace.usualPause).quiet;
+      const countsTo = saidAt + silenceLimits(pace.usualInterval).quiet;
       const { begin, end = Math.min(this.#now, countsTo), lost } = incident;
       const winner = saysWon(incident, this.#now) ? incident.winner : undefined;
       const hasSeenLoss =

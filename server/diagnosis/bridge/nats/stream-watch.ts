@@ -19,15 +19,15 @@ export interface StreamWatch {
 
 type ListedServer = Pick<NatsServer, "url" | "status" | "overview" | "failure" | "listStreams">;
 
-/** The two paces of listing: the bytes per millisecond from one server, and the shortest pause. */
-const CALM = { rate: 20, pauseMs: 2_000 };
-const ALERT = { rate: 500, pauseMs: 1_000 };
+/** The two paces of listing: the bytes per millisecond from one server, and the shortest interval. */
+const CALM = { rate: 20, intervalMs: 2_000 };
+const ALERT = { rate: 500, intervalMs: 1_000 };
 /** How long the faster pace lasts after the servers change, since elections may follow. */
 const ALERT_MS = 30_000;
 /** The long-term limit on the bytes read, however often the servers change. */
 const BUDGET = { rate: 40, bytes: 2 * ALERT_MS * ALERT.rate };
 /** Viewers are warned if lists are further apart than this, since an outage may then go unseen. */
-const NOTED_PAUSE_MS = 10_000;
+const NOTED_INTERVAL_MS = 10_000;
 const NOT_LISTED = "the streams could not be listed";
 
 export function createStreamWatch(
@@ -95,8 +95,8 @@ export function createStreamWatch(
       if (now !== signature && bytes > 0) alertUntil = clock.now() + ALERT_MS;
       signature = now;
       const hasStreams = answering.some((server) => server.overview()?.streamCount);
-      const { rate, pauseMs } = clock.now() < alertUntil && credit > 0 ? ALERT : CALM;
-      const isDue = clock.now() - listedAt >= Math.max(pauseMs, bytes / rate);
+      const { rate, intervalMs } = clock.now() < alertUntil && credit > 0 ? ALERT : CALM;
+      const isDue = clock.now() - listedAt >= Math.max(intervalMs, bytes / rate);
       if (isListing || !isDue || (!hasStreams && leaderless.size === 0)) return;
 
       isListing = true;
@@ -104,10 +104,12 @@ export function createStreamWatch(
       isListing = false;
     },
     facts() {
-      const pauses = Math.ceil(bytes / CALM.rate / NOTED_PAUSE_MS);
-      const rarely = `Streams are checked only every ${(pauses * NOTED_PAUSE_MS) / 1_000} s.`;
+      const intervals = Math.ceil(bytes / CALM.rate / NOTED_INTERVAL_MS);
+      const rarely = `Streams are checked only every ${(intervals * NOTED_INTERVAL_MS) / 1_000} s.`;
       const warning =
-        failure === "" ? pauses > 1 && rarely : `A server's streams can't be checked: ${failure}.`;
+        failure === ""
+          ? intervals > 1 && rarely
+          : `A server's streams can't be checked: ${failure}.`;
       const hasStreams = servers.some((server) => server.overview()?.streamCount);
 
       const unchecked =

@@ -76,7 +76,7 @@ export type SourceStatus =
       /** The relay's record of its exporter's last message and pace, which overrides ours. */
       readonly relayed?: {
         readonly lastMessageAt?: Instant;
-        readonly usualPause?: Duration;
+        readonly usualInterval?: Duration;
         readonly hasEvents?: true;
       };
     }

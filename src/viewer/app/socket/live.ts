@@ -189,7 +189,7 @@ class LiveConnection {
     const at = this.now();
     const relayed = {
       ...(quietMs !== undefined && { lastMessageAt: instant(at - quietMs) }),
-      ...(usualPauseMs !== undefined && { usualPause: duration(usualPauseMs) }),
+      ...(usualPauseMs !== undefined && { usualInterval: duration(usualPauseMs) }),
       ...(hasEvents && { hasEvents }),
     };
     this.#sink.onStatus({ type: "open", at, relayed });

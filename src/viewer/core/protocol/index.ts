@@ -111,7 +111,7 @@ export {
 } from "./habits.ts";
 export { ENTRIES_LIMIT, type EntryName, type NamedEntry, entryName } from "./entry-name.ts";
 export {
-  CANDIDATE_PAUSE_MS,
+  CANDIDATE_INTERVAL_MS,
   EXACT_MS,
   IN_FLIGHT_MS,
   JITTER_MS,

@@ -40,4 +40,4 @@ export const FIRST_CALLS_MS = 5_000;
 export const STEADY_MS = 10_000;
 
 /** The longest that a running member without a leader stays quiet between two elections. */
-export const CANDIDATE_PAUSE_MS = 15_000;
+export const CANDIDATE_INTERVAL_MS = 15_000;

@@ -24,7 +24,7 @@ export interface ExporterLink {
   readonly connected: boolean;
   /** Milliseconds since its last frame; absent if none ever came. */
   readonly quietMs?: number;
-  /** The usual pause between its frames, in milliseconds; absent until there were a few. */
+  /** The usual interval between its frames, in milliseconds; absent until there were a few. */
   readonly usualPauseMs?: number;
   /**
    * The exporter has sent events. If it falls silent, that is a fault, and not just an idle

@@ -12,7 +12,7 @@ const MIN_RATE_MS = 1_000;
 
 type ObservedFields = Pick<
   AppState,
-  "cluster" | "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause"
+  "cluster" | "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualInterval"
 >;
 
 export class PlayheadState {
@@ -46,7 +46,14 @@ export class PlayheadState {
 
   get observed(): ObservedFields {
     const { cluster, status, lastFrameAt, openedAt, lastMessageAt, pace } = this.observer;
-    return { cluster, status, lastFrameAt, openedAt, lastMessageAt, usualPause: pace.usualPause };
+    return {
+      cluster,
+      status,
+      lastFrameAt,
+      openedAt,
+      lastMessageAt,
+      usualInterval: pace.usualInterval,
+    };
   }
 
   /** The fields that tables show, updated a few times a second. */

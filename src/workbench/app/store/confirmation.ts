@@ -20,7 +20,7 @@ export function confirmedTime(session: Session, now = session.liveTime()): Insta
   if (needsNoConfirmation(name, journal.observer.cluster) || arrivedAt === undefined) return now;
 
   const age = since(arrivedAt, now);
-  const isFresh = sourceFreshness(age, pace.usualPause, journal.observer.cluster) === "live";
+  const isFresh = sourceFreshness(age, pace.usualInterval, journal.observer.cluster) === "live";
   return isFresh && !isBehindAt(session, now) ? (sleepBefore(session, now) ?? now) : arrivedAt;
 }
 
@@ -46,14 +46,15 @@ export function outdatedAt(
 
 /** When the last message confirmed the state in view; undefined while messages still do. */
 export function lastConfirmation(state: AppState, now: Instant): Instant | undefined {
-  const { session, usualPause, lastFrameAt, lastMessageAt } = state;
+  const { session, usualInterval, lastFrameAt, lastMessageAt } = state;
   const arrivedAt = lastMessageAt ?? lastFrameAt;
   if (needsNoConfirmation(session?.name, state.cluster) || arrivedAt === undefined) {
     return undefined;
   }
   if (isBehindAt(session, now)) return arrivedAt;
 
-  const isConfirmed = sourceFreshness(since(arrivedAt, now), usualPause, state.cluster) === "live";
+  const isConfirmed =
+    sourceFreshness(since(arrivedAt, now), usualInterval, state.cluster) === "live";
   return isConfirmed && !isPictureStale(state, now) ? sleepBefore(session, now) : arrivedAt;
 }
 
@@ -64,7 +65,7 @@ const IDLE_MS = 4_000;
  * When an exporter without heartbeats last sent a message, if that is long enough ago to mention.
  */
 export function idleSince(state: AppState, now: Instant): Instant | undefined {
-  const { session, usualPause, cluster, lastMessageAt = now } = state;
-  if (session?.name.type !== "live" || !mayBeIdle(usualPause, cluster)) return undefined;
+  const { session, usualInterval, cluster, lastMessageAt = now } = state;
+  if (session?.name.type !== "live" || !mayBeIdle(usualInterval, cluster)) return undefined;
   return since(lastMessageAt, now) < IDLE_MS ? undefined : lastMessageAt;
 }

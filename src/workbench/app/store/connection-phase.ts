@@ -5,7 +5,7 @@
 import {
   type Freshness,
   freshnessOf,
-  isPauseAGap,
+  isGap,
   mayBeIdle,
   sourceFreshness,
 } from "../../core/stream/failure-detector/index.ts";
@@ -17,7 +17,7 @@ import type { Session } from "./session.ts";
 
 export type ConnectionFacts = Pick<
   AppState,
-  "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause" | "counts"
+  "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualInterval" | "counts"
 > &
   Partial<Pick<AppState, "cluster" | "takeoverUrl">> & {
     readonly session: SessionFacts | undefined;
@@ -50,14 +50,14 @@ export function isPictureStale(state: AppState, now: Instant): boolean {
 
 /** Whether the picture is out of date, given these facts about the connection at `now`. */
 export function isStaleAt(facts: ConnectionFacts, now: Instant): boolean {
-  const { session, status, cluster, usualPause, lastMessageAt = now } = facts;
+  const { session, status, cluster, usualInterval, lastMessageAt = now } = facts;
   // A simulation is never stale, even while its clock is paused.
   if (session === undefined || session.name.type === "simulation") return false;
 
   if (session.name.type === "recording") {
     // A recording is greyed out only where the recorded connection was lost or silent.
     if (status?.type === "ended" || status?.type === "offline") return status.type === "offline";
-    return cluster !== undefined && isPauseAGap(since(lastMessageAt, now), usualPause, cluster);
+    return cluster !== undefined && isGap(since(lastMessageAt, now), usualInterval, cluster);
   }
 
   if (status?.type !== "open") return true;
@@ -72,20 +72,20 @@ export function isStaleAt(facts: ConnectionFacts, now: Instant): boolean {
 
 /** Works out the phase of an open connection. `statusAt` is when the source reported it open. */
 export function openPhaseOf(facts: ConnectionFacts, statusAt: Instant, now: Instant): OpenPhase {
-  const { lastMessageAt, usualPause, session, counts } = facts;
+  const { lastMessageAt, usualInterval, session, counts } = facts;
   const openedAt = facts.openedAt ?? statusAt;
   if (lastMessageAt !== undefined && !isOnlyGreeted(facts, openedAt)) {
     return receivingPhase(facts, lastMessageAt, now);
   }
   const from = lastMessageAt ?? openedAt;
-  const freshness = freshnessOf(session?.waited?.(from, now) ?? since(from, now), usualPause);
+  const freshness = freshnessOf(session?.waited?.(from, now) ?? since(from, now), usualInterval);
   const isRefused = lastMessageAt === undefined && (counts.refusals[0]?.at ?? -Infinity) >= from;
   return { type: isRefused ? "never-understood" : "waiting", freshness, from };
 }
 
 /** The phase of a connection whose last understood message came at `from`. */
 function receivingPhase(
-  { usualPause, lastFrameAt, cluster, session }: ConnectionFacts,
+  { usualInterval, lastFrameAt, cluster, session }: ConnectionFacts,
   from: Instant,
   now: Instant,
 ): OpenPhase {
@@ -95,13 +95,13 @@ function receivingPhase(
   }
 
   const age = since(from, now);
-  const stillSends = freshnessOf(since(lastFrameAt ?? from, now), usualPause) === "live";
+  const stillSends = freshnessOf(since(lastFrameAt ?? from, now), usualInterval) === "live";
 
   // An exporter that sends what we can't read is not idle.
   const freshness =
-    stillSends && mayBeIdle(usualPause, cluster)
-      ? freshnessOf(age, usualPause)
-      : sourceFreshness(age, usualPause, cluster);
+    stillSends && mayBeIdle(usualInterval, cluster)
+      ? freshnessOf(age, usualInterval)
+      : sourceFreshness(age, usualInterval, cluster);
   if (freshness === "live") return { type: "receiving", freshness, from };
   if (cluster !== undefined && isFromLogs(cluster)) return { type: "logs", freshness, from };
   if (stillSends) return { type: "unread", freshness, from };
@@ -109,9 +109,9 @@ function receivingPhase(
   // A starved page may have read a later message, and not have put it into the store yet.
   const readAt = session?.journal?.observer.lastMessageAt ?? from;
   const waited = session?.waited?.(readAt, now) ?? age;
-  // The page is behind if the silence is a usual pause without its own delays. A stall of only the
+  // The page is behind if the silence is a usual interval without its own delays. A stall of only the
   // browser's network process looks like a broken network instead.
-  const isBehind = freshnessOf(waited, usualPause) === "live";
+  const isBehind = freshnessOf(waited, usualInterval) === "live";
 
   return { type: isBehind ? "behind" : "receiving", freshness, from };
 }

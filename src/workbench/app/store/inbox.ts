@@ -308,7 +308,7 @@ export class Inbox implements Sink {
 
     // If the loss was noticed late, the state is known only until shortly after the last frame.
     const { lastFrameAt = at, pace } = this.#observer;
-    const knownUntil = instant(lastFrameAt + silenceLimits(pace.usualPause).quiet);
+    const knownUntil = instant(lastFrameAt + silenceLimits(pace.usualInterval).quiet);
     const wasNoticedLate = state === "lost" && knownUntil < at;
 
     this.#eventLog.appendNote(at, {

@@ -127,7 +127,7 @@ export class Publisher {
       lastFrameAt,
       openedAt,
       lastMessageAt,
-      usualPause: pace.usualPause,
+      usualInterval: pace.usualInterval,
     };
   }
 }

@@ -28,10 +28,10 @@ import { splitInView } from "./split-in-view.ts";
 
 /** The situation at `now`, or the last known one if no message confirms it any more. */
 export function situationInView(state: AppState, now: Instant): Situation {
-  const { session, usualPause } = state;
+  const { session, usualInterval } = state;
   const ongoing = lastingProblems(state, now);
   const cluster = withGroupsStatus(state, ongoing, now);
-  const grace = silenceLimits(usualPause).quiet;
+  const grace = silenceLimits(usualInterval).quiet;
 
   const lastConfirmedAt = lastConfirmation(state, now);
   const readClock = createClockReader(session, lastConfirmedAt ?? now);
@@ -69,7 +69,7 @@ export function newestSituation(session: Session): Situation {
   const at = confirmedTime(session);
   return assessSituation(cluster, {
     at,
-    grace: silenceLimits(pace.usualPause).quiet,
+    grace: silenceLimits(pace.usualInterval).quiet,
     ongoing: sessionProblems(session)?.ongoingAt(at),
     doubt: ongoingDoubt(session, at),
     watched: { from: openedAt, until: at },

@@ -23,7 +23,7 @@ export function describeSilence(
   line: StatusLine,
   connection: Connection,
 ): SummarySentence | undefined {
-  const { session, cluster, usualPause, lastMessageAt, lastFrameAt } = state;
+  const { session, cluster, usualInterval, lastMessageAt, lastFrameAt } = state;
   if (session?.name.type !== "live" || state.time !== undefined || isFromLogs(cluster)) {
     return undefined;
   }
@@ -46,6 +46,6 @@ export function describeSilence(
 
   return {
     lead: text.nothingArrived(formatColumnAge(lastMessageAt, now)),
-    rest: usualPause === undefined ? "" : text.pace(Math.round(usualPause / 1_000)),
+    rest: usualInterval === undefined ? "" : text.pace(Math.round(usualInterval / 1_000)),
   };
 }

@@ -91,7 +91,7 @@ it("says that nothing is known of an instant in a silence, even of a source that
     ...store.getState(),
     cluster,
     lastMessageAt: instant(now - 9_000),
-    usualPause: undefined,
+    usualInterval: undefined,
   };
   const connection = connectionOf(then, now);
   const sentence = summarize(then, now, buildStatusLine(then, now, connection), connection);

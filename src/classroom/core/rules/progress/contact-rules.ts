@@ -8,7 +8,7 @@ import type {
 import { type Sent, isLost } from "../evidence/calls.ts";
 
 /**
- * A leader counts as silent after `SILENCE_FACTOR` times its longest earlier pause, provided that
+ * A leader counts as silent after `SILENCE_FACTOR` times its longest earlier interval, provided that
  * it has sent at least `MIN_MESSAGES` messages.
  */
 const SILENCE_FACTOR = 4;
@@ -23,7 +23,7 @@ interface Contact {
   readonly term: number;
   last: MessageEvidence;
   count: number;
-  longestPause: number;
+  longestInterval: number;
   /** A report in which the leader still claimed to lead, although its next message was overdue. */
   lastReport?: MessageEvidence;
   /** The follower's first reply with a newer term. */
@@ -79,11 +79,17 @@ export class ContactRules {
     const contacts = entryOf(this.#contacts, source, () => new Map<string, Contact>());
     const known = contacts.get(target);
     if (known?.term !== term) {
-      contacts.set(target, { term, last: proof, count: 1, longestPause: 0, newerTermReplies: 0 });
+      contacts.set(target, {
+        term,
+        last: proof,
+        count: 1,
+        longestInterval: 0,
+        newerTermReplies: 0,
+      });
       return;
     }
 
-    known.longestPause = Math.max(known.longestPause, since(known.last.at, proof.at));
+    known.longestInterval = Math.max(known.longestInterval, since(known.last.at, proof.at));
     known.count += 1;
     known.last = proof;
     delete known.lastReport;
@@ -110,8 +116,8 @@ export class ContactRules {
     const contact = this.#contacts.get(leader)?.get(node);
     if (contact?.lastReport === undefined || contact.count < MIN_MESSAGES) return;
 
-    const { last, lastReport, longestPause, term } = contact;
-    const isSurelyAlive = since(lastReport.at, proof.at) > longestPause;
+    const { last, lastReport, longestInterval, term } = contact;
+    const isSurelyAlive = since(lastReport.at, proof.at) > longestInterval;
     if (!isOverdue(contact, proof.at) || !isSurelyAlive) return;
 
     const all = [...(this.#contacts.get(leader)?.values() ?? [])];
@@ -119,7 +125,7 @@ export class ContactRules {
 
     this.#report("silent-leader", [leader, node], [last, lastReport, proof], (name) => {
       const silence = `nothing for ${Math.round(since(last.at, proof.at))} ms`;
-      const before = `before, never for more than ${Math.round(longestPause)} ms`;
+      const before = `before, never for more than ${Math.round(longestInterval)} ms`;
       const doubt = this.#hasLostMessages ? "" : " Or its messages were not reported.";
       const led = `${name(leader)} led term ${term}`;
       return `${led}, but sent ${name(node)} ${silence}; ${before}.${doubt}`;
@@ -127,6 +133,6 @@ export class ContactRules {
   }
 }
 
-function isOverdue({ last, longestPause }: Contact, at: Instant): boolean {
-  return since(last.at, at) > longestPause * SILENCE_FACTOR;
+function isOverdue({ last, longestInterval }: Contact, at: Instant): boolean {
+  return since(last.at, at) > longestInterval * SILENCE_FACTOR;
 }

@@ -121,9 +121,9 @@ export class ProgressRules {
 
     // If several heartbeats are unanswered, the reply may be an old one that was reported late.
     if (sent < 3 || answered < sent - 1) return;
-    const pause = since(firstAt, last.at) / (sent - 1);
+    const interval = since(firstAt, last.at) / (sent - 1);
     const waited = since(reply.at, proof.at);
-    if (waited >= pause || since(last.at, proof.at) >= pause) return;
+    if (waited >= interval || since(last.at, proof.at) >= interval) return;
 
     const recent = this.#needlessTerms.filter(
       (each) => each < term && each > term - NEEDLESS_TERMS,

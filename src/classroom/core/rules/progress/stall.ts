@@ -23,9 +23,9 @@ export interface EndOfTest {
 }
 
 /**
- * A leader sends too often if each follower got over `messages`, on average under `pauseMs` apart.
+ * A leader sends too often if each follower got over `messages`, on average under `intervalMs` apart.
  */
-const HASTY = { messages: 20, pauseMs: 25 } as const;
+const HASTY = { messages: 20, intervalMs: 25 } as const;
 
 /**
  * Explains where a test stalled, if it did. `isLast` means that the recording ends here, so a test
@@ -167,14 +167,14 @@ function changingLeaders(later: readonly LeaderProgress[]): Stall | undefined {
   if (before === undefined || last === undefined) return undefined;
 
   const heard = before.followers.get(last.node)?.lastSent;
-  const pause = Math.round(last.first.at - (heard ?? before.last).at);
+  const interval = Math.round(last.first.at - (heard ?? before.last).at);
 
   return {
     nodes: [before.node, last.node],
     proof: [heard ?? before.last, last.first],
     sentence: (name) =>
       `${later.length} leaders followed each other while the test changed nothing. The last, ` +
-      `${name(last.node)}, led ${pause} ms after the last message of ${name(before.node)}.`,
+      `${name(last.node)}, led ${interval} ms after the last message of ${name(before.node)}.`,
     advice:
       "Heartbeats must come several times within the shortest election timeout, and each must " +
       "restart the timer.",
@@ -227,9 +227,10 @@ function underLeader(
   const sent = leadership.lastIndex === 0 ? "no entry" : `entries up to ${leadership.lastIndex}`;
   const again =
     repeats < MANY ? "" : ` ${countOf(repeats, "message")} had only acknowledged entries.`;
-  const pause = since(leadership.first.at, leadership.last.at) / (leadership.sent / followers.size);
-  const isHasty = leadership.sent > HASTY.messages * followers.size && pause < HASTY.pauseMs;
-  const often = isHasty ? ` It sent each follower a message every ${Math.round(pause)} ms.` : "";
+  const interval =
+    since(leadership.first.at, leadership.last.at) / (leadership.sent / followers.size);
+  const isHasty = leadership.sent > HASTY.messages * followers.size && interval < HASTY.intervalMs;
+  const often = isHasty ? ` It sent each follower a message every ${Math.round(interval)} ms.` : "";
   const still = test.ago(leadership.commitProof.at);
 
   const isStill =

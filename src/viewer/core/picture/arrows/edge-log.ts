@@ -21,8 +21,8 @@ const LOSSES = 3;
  * seen first wins a tie, so that an arrow's colour doesn't flicker.
  */
 const NEARLY = 0.8;
-/** An edge's pace is judged by its pauses within `RECENT_MS`, and by this many if it has them. */
-const PAUSES = 30;
+/** An edge's pace is judged by its intervals within `RECENT_MS`, and by this many if it has them. */
+const INTERVALS = 30;
 
 export interface EdgeUse {
   /** When its last message was drawn. */
@@ -67,23 +67,23 @@ export class EdgeLog {
   }
 
   /** The true times between its last messages, since one of its nodes changed. */
-  #listPauses({ columns: { at }, first }: EventLog): readonly number[] {
+  #listIntervals({ columns: { at }, first }: EventLog): readonly number[] {
     const records = this.#records;
     const mask = at.length - 1;
-    const pauses: number[] = [];
+    const intervals: number[] = [];
     let sinceMs = 0;
 
-    for (let i = records.length - 1; i > 0 && pauses.length < KEPT; i--) {
+    for (let i = records.length - 1; i > 0 && intervals.length < KEPT; i--) {
       const earlier = records[i - 1] ?? 0;
-      const isEnough = sinceMs >= RECENT_MS && pauses.length >= PAUSES;
+      const isEnough = sinceMs >= RECENT_MS && intervals.length >= INTERVALS;
       if (isEnough || earlier < first || (at[earlier & mask] ?? 0) < this.#changedAt) break;
 
-      const pauseMs = (at[(records[i] ?? 0) & mask] ?? 0) - (at[earlier & mask] ?? 0);
-      pauses.push(pauseMs);
-      sinceMs += pauseMs;
+      const intervalMs = (at[(records[i] ?? 0) & mask] ?? 0) - (at[earlier & mask] ?? 0);
+      intervals.push(intervalMs);
+      sinceMs += intervalMs;
     }
 
-    return pauses;
+    return intervals;
   }
 
   #timeOf(at: Float64Array, seq: number): number {
@@ -119,14 +119,14 @@ export class EdgeLog {
     let count = 0;
     let losses = 0;
     let laterAt = -Infinity;
-    let longestPauseMs = 0;
+    let longestIntervalMs = 0;
     for (; count < Math.min(KEPT, records.length); count++) {
       const seq = records[records.length - 1 - count] ?? 0;
       const at = this.#timeOf(columns.at, seq);
       if (seq < first || lastAt - at >= RECENT_MS) break;
 
       if (count === 0) lastAt = at;
-      longestPauseMs = Math.max(longestPauseMs, laterAt - at);
+      longestIntervalMs = Math.max(longestIntervalMs, laterAt - at);
       laterAt = at;
 
       if (losses === count && (isLostAt(columns, seq & mask) || failed.includes(seq))) {
@@ -151,8 +151,8 @@ export class EdgeLog {
     const width = THINNEST + Math.log2(1 + (count * 1_000) / RECENT_MS);
 
     // A busy edge is measured in every frame, so spare it the list.
-    const isBusy = count > PAUSES && isDense(longestPauseMs);
-    const timeoutMs = isBusy ? SHORTEST_MS : findTimeoutMs(this.#listPauses(eventLog));
+    const isBusy = count > INTERVALS && isDense(longestIntervalMs);
+    const timeoutMs = isBusy ? SHORTEST_MS : findTimeoutMs(this.#listIntervals(eventLog));
 
     return {
       lastAt,

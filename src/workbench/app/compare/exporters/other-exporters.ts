@@ -108,7 +108,13 @@ export class OtherExporter implements Sink {
   connection(): Connection {
     const { status, lastFrameAt, openedAt, lastMessageAt, pace, messageCounts } = this.#observer;
     const name = { type: "live", url: this.url } as const;
-    const facts = { status, lastFrameAt, openedAt, lastMessageAt, usualPause: pace.usualPause };
+    const facts = {
+      status,
+      lastFrameAt,
+      openedAt,
+      lastMessageAt,
+      usualInterval: pace.usualInterval,
+    };
     const now = this.now();
     const counts = messageCounts.snapshot(now, this.cluster.nodes.values());
     return describeConnection({ ...facts, session: { name }, counts }, now);

@@ -147,14 +147,21 @@ export class AlarmMonitor {
   #inputOf(session: Session): AlarmInput & { learnedThreshold: Duration } {
     const { observer } = session.journal;
     const { status, lastFrameAt, openedAt, lastMessageAt, cluster } = observer;
-    const { usualPause } = observer.pace;
+    const { usualInterval } = observer.pace;
     const now = session.liveTime();
     const incidents = alarmingIncidents(session).flatMap((incident) =>
       beyondTest(session, incident, now),
     );
 
     // Describe the connection from the live observer: the store may be showing the past.
-    const live = { session, status, lastFrameAt, openedAt, lastMessageAt, usualPause };
+    const live = {
+      session,
+      status,
+      lastFrameAt,
+      openedAt,
+      lastMessageAt,
+      usualInterval: usualInterval,
+    };
     const described = describeConnection({ ...this.#store.getState(), ...live, cluster }, now);
     const connection = lastFrameAt === undefined ? "none" : connectionOf(described);
     const timeouts: number[] = [];
@@ -162,7 +169,7 @@ export class AlarmMonitor {
       if (raft?.electionTimeoutMs !== undefined) timeouts.push(raft.electionTimeoutMs);
     }
 
-    const learnedThreshold = learnedLeaderlessThreshold(incidents, timeouts, usualPause);
+    const learnedThreshold = learnedLeaderlessThreshold(incidents, timeouts, usualInterval);
     const leaderlessThreshold = duration(this.#state.settings.patienceMs ?? learnedThreshold);
 
     return {

@@ -220,11 +220,11 @@ export function isSessionSilent(session: Session): boolean {
 
 /**
  * Returns the instant up to which ongoing incidents are timed. If the source falls silent, that is
- * the end of its usual pause. Stopping at the last message instead would make a title's duration
+ * the end of its usual interval. Stopping at the last message instead would make a title's duration
  * jump backwards.
  */
 function lastKnownTime(session: Session): Instant {
   const { cluster, pace } = session.journal.observer;
-  const quiet = isFromLogs(cluster) ? QUIET_LOGS_MS : silenceLimits(pace.usualPause).quiet;
+  const quiet = isFromLogs(cluster) ? QUIET_LOGS_MS : silenceLimits(pace.usualInterval).quiet;
   return instant(Math.min(session.liveTime(), confirmedTime(session) + quiet));
 }

@@ -23,8 +23,8 @@ export interface Observation {
   readonly openedAt: Instant | undefined;
   /** When the last message was understood on the current connection. */
   readonly lastMessageAt: Instant | undefined;
-  /** The usual pause between messages of this source. */
-  readonly usualPause: Duration | undefined;
+  /** The usual interval between messages of this source. */
+  readonly usualInterval: Duration | undefined;
 }
 
 /** What lists and tables show. It is updated only a few times a second. */
@@ -71,7 +71,7 @@ export const CLUSTER_RESET: ObservedState = {
   lastFrameAt: undefined,
   openedAt: undefined,
   lastMessageAt: undefined,
-  usualPause: undefined,
+  usualInterval: undefined,
   tableCluster: EMPTY_CLUSTER,
   version: 0,
   counts: NO_COUNTS,

@@ -15,7 +15,7 @@ export function useSessionValue<T>(select: (state: AppState, now: Instant) => T)
 const FAST_FIELDS = {
   lastFrameAt: 0,
   lastMessageAt: 0,
-  usualPause: 0,
+  usualInterval: 0,
   drawn: 0,
   drawnSplit: 0,
   simulation: 0,

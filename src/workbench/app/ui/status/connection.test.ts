@@ -25,7 +25,7 @@ const RECEIVED: Partial<AppState> = {
   openedAt: instant(1_000),
   lastFrameAt: instant(5_000),
   lastMessageAt: instant(5_000),
-  usualPause: duration(1_000),
+  usualInterval: duration(1_000),
 };
 const REFUSED: Partial<AppState> = {
   ...RECEIVED,
@@ -128,7 +128,7 @@ describe("an open connection", () => {
   });
 
   test("is measured by its own pace", () => {
-    const state = { ...RECEIVED, usualPause: duration(60_000) };
+    const state = { ...RECEIVED, usualInterval: duration(60_000) };
     expect(at(60_000, state).state).toBe("live");
     expect(at(5_000 + 150_000, state).state).toBe("quiet");
     expect(at(5_000 + 600_000, state).state).toBe("silent");

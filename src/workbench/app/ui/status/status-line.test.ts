@@ -39,7 +39,7 @@ function lineAt(now: number, appState: Partial<AppState>, name: SourceName = LIV
     openedAt: instant(500),
     lastFrameAt: instant(now),
     lastMessageAt: instant(now),
-    usualPause: duration(1_000),
+    usualInterval: duration(1_000),
     ...appState,
   };
 
@@ -249,7 +249,7 @@ describe("a source that sends nothing", () => {
       "Blocked | Not connected | The browser refused to connect to host:10100. | Reconnect",
     ],
   ] satisfies [SourceStatus, string][])("and never has: %j", (status, text) => {
-    const never = { lastFrameAt: undefined, lastMessageAt: undefined, usualPause: undefined };
+    const never = { lastFrameAt: undefined, lastMessageAt: undefined, usualInterval: undefined };
     expect(written(lineAt(1_000, { ...never, status }))).toBe(text);
   });
 });

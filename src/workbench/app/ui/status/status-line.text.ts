@@ -13,7 +13,7 @@ export const statusLineText = {
     onlyCommitter: (leader: string) => `only ${leader} can commit`,
     asSeenBy: (node: string) => `as ${node} sees it`,
     quiet: "Longer than usual. An election may be under way.",
-    /** Replaces `quiet` when too few messages have come to know the usual pause. */
+    /** Replaces `quiet` when too few messages have come to know the usual interval. */
     quietSince: "Nothing since. An election may be under way.",
     mayElect: "An election may be under way.",
     notConnected: "Not connected",

@@ -270,7 +270,7 @@ function chooseHeadline(state: AppState, health: DescribedHealth, isOffline: boo
 
 /** The sentence for a state that no message confirms, though the page is, or was, connected. */
 function unconfirmedText(state: AppState, now: Instant): string {
-  const { session, status, usualPause } = state;
+  const { session, status, usualInterval } = state;
   const isLost = status !== undefined && status.type !== "open";
   if (isLost && session?.name.type !== "simulation") return text.notConnectedThen;
 
@@ -286,10 +286,10 @@ function unconfirmedText(state: AppState, now: Instant): string {
     // In the past or in a recording, the pill doesn't mention the silence, so the sentence does.
     const age = since(lastConfirmation(state, now) ?? now, now);
     const nothing = `${silenceText.nothingCame(age)}.`;
-    return freshnessOf(age, usualPause) === "quiet" ? `${nothing} ${text.mayElect}` : nothing;
+    return freshnessOf(age, usualInterval) === "quiet" ? `${nothing} ${text.mayElect}` : nothing;
   }
 
-  return usualPause === undefined ? text.quietSince : text.quiet;
+  return usualInterval === undefined ? text.quietSince : text.quiet;
 }
 
 function chooseFacts(health: DescribedHealth, isAtRisk: boolean): readonly string[] {

@@ -79,7 +79,7 @@ function summaryOf({
     lastMessageAt: lastMessageAt,
     connections,
     counts,
-    usual: pace.usualPause,
+    usual: pace.usualInterval,
   };
 }
 

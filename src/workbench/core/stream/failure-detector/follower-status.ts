@@ -233,7 +233,7 @@ function silenceAtRounds({ kind, rounds, heardAt }: MessageSeries, at: number): 
 function silenceInSample(series: MessageSeries): FollowerStatus {
   const { kind, calls, rounds, heardAt, messages, spanMs } = series;
   const counter = calls.find(
-    (each) => isOverdue(each, heardAt) && each.missedPauseMs <= REPLY_ROUND_MS,
+    (each) => isOverdue(each, heardAt) && each.missedIntervalMs <= REPLY_ROUND_MS,
   );
   if (counter === undefined || kind.repliesTo !== undefined) return UNKNOWN;
   const isSampled = surveyOf(kind, "sampled", () => kind.series.every(mayBeSample));
@@ -245,7 +245,7 @@ function silenceInSample(series: MessageSeries): FollowerStatus {
 
   // All are silent. If only the writes had ended, the calls that got replies would have too.
   const callsIfIdle = counter.expected - messages;
-  const callsNow = spanMs / counter.missedPauseMs;
+  const callsNow = spanMs / counter.missedIntervalMs;
   return callsNow > (callsIfIdle + counter.expected) / 2 ? WEAKLY_SUSPECTED : UNKNOWN;
 }
 
@@ -348,8 +348,8 @@ function mayBeChance(missed: number, { expected, inTurn }: ReplyCounter): boolea
  * give its heartbeats the same name, but its calls slow down when the cluster becomes idle.
  */
 function keepsPace(counter: ReplyCounter, { kind, messages, spanMs }: MessageSeries): boolean {
-  const { call, missedPauseMs, slowestAnsweredMs } = counter;
-  if (missedPauseMs < (2 * spanMs) / messages) return true;
+  const { call, missedIntervalMs, slowestAnsweredMs } = counter;
+  if (missedIntervalMs < (2 * spanMs) / messages) return true;
   if (call !== kind.repliesTo) return false;
-  return call === "heartbeat" || slowestAnsweredMs >= NEARLY_ALL * missedPauseMs;
+  return call === "heartbeat" || slowestAnsweredMs >= NEARLY_ALL * missedIntervalMs;
 }

@@ -88,8 +88,9 @@ class Follower {
   noteCall(name: string, at: number): CallSeries {
     for (const call of this.calls) {
       if (call.name !== name) continue;
-      const pauseMs = at - call.lastAt;
-      call.periodMs = call.periodMs === Infinity ? pauseMs : (3 * call.periodMs + pauseMs) / 4;
+      const intervalMs = at - call.lastAt;
+      call.periodMs =
+        call.periodMs === Infinity ? intervalMs : (3 * call.periodMs + intervalMs) / 4;
       call.lastAt = at;
       return call;
     }

@@ -6,5 +6,5 @@ import { HeartbeatPace } from "./heartbeats.ts";
 it("expects a message every second after the first keep-alive", () => {
   const pace = new HeartbeatPace();
   pace.note(keepAlive("a"), START);
-  expect(pace.usualPause).toBe(1_000);
+  expect(pace.usualInterval).toBe(1_000);
 });

@@ -16,21 +16,21 @@ function named(...names: readonly string[]): NamedIntervals {
 }
 
 it("is known after three pauses", () => {
-  expect(intervalOf(0, 1, 2).usualPause).toBeUndefined();
-  expect(intervalOf(0, 1, 2, 3).usualPause).toBe(1_000);
+  expect(intervalOf(0, 1, 2).usualInterval).toBeUndefined();
+  expect(intervalOf(0, 1, 2, 3).usualInterval).toBe(1_000);
 });
 
 it("takes a burst for one round", () => {
-  expect(intervalOf(0, 0.01, 0.02, 0.03)).toMatchObject({ usualPause: undefined, lastAt: 30 });
+  expect(intervalOf(0, 0.01, 0.02, 0.03)).toMatchObject({ usualInterval: undefined, lastAt: 30 });
 });
 
 it("ignores one long pause, but not two", () => {
-  expect(intervalOf(0, 1, 2, 3, 6).usualPause).toBe(1_000);
-  expect(intervalOf(0, 1, 2, 3, 6, 9).usualPause).toBe(3_000);
+  expect(intervalOf(0, 1, 2, 3, 6).usualInterval).toBe(1_000);
+  expect(intervalOf(0, 1, 2, 3, 6, 9).usualInterval).toBe(3_000);
 });
 
 it("forgets old pauses", () => {
-  expect(intervalOf(0, 3, ...beats(6, 10)).usualPause).toBe(250);
+  expect(intervalOf(0, 3, ...beats(6, 10)).usualInterval).toBe(250);
 });
 
 it("begins anew after it has stopped", () => {

@@ -2,19 +2,19 @@
 import type { Instant } from "../../../../viewer/core/base/index.ts";
 import { type ClusterNode, isIsolated } from "../../../../viewer/core/cluster/index.ts";
 import {
-  CANDIDATE_PAUSE_MS,
+  CANDIDATE_INTERVAL_MS,
   LATE_REPORT_MS,
   originTraits,
 } from "../../../../viewer/core/protocol/index.ts";
 import type { Calls } from "./calls.ts";
 import type { Evidence } from "./evidence.ts";
 
-/** Heartbeats have stopped after this many of their pauses, and at least `minMs`. */
-export const LEADER_SILENCE = { pauses: 2.5, minMs: 500 };
-/** A regular call has been missed after this many of their pauses. */
-const MISSED_CALL_PAUSES = 1.5;
+/** Heartbeats have stopped after this many of their intervals, and at least `minMs`. */
+export const LEADER_SILENCE = { intervals: 2.5, minMs: 500 };
+/** A regular call has been missed after this many of their intervals. */
+const MISSED_CALL_INTERVALS = 1.5;
 /** An election timeout may be this many heartbeats, however slow they are. */
-const TIMEOUT_PAUSES = 10;
+const TIMEOUT_INTERVALS = 10;
 
 /**
  * The last call of a leader whose regular calls have stopped by now. It is undefined if a later one
@@ -26,13 +26,13 @@ export function findLastCall(node: ClusterNode, evidence: Evidence): Instant | u
   const calls = datingCallsOf(node, evidence);
   if (calls === undefined || stateOfCalls(calls, at) !== "stopped") return undefined;
 
-  const { until, aliveAt, answeredAt, expectedPauseMs } = calls;
+  const { until, aliveAt, answeredAt, expectedIntervalMs } = calls;
   // Our exporter warns while it leaves calls out.
   const skipsCalls = originTraits(origin).includesPeerReports && origin?.warning !== undefined;
   if (skipsCalls || until < contacts.completeSince) return undefined;
 
-  const wasAlive = aliveAt - until > expectedPauseMs;
-  const wasAnswered = answeredAt - until > Math.max(expectedPauseMs, LATE_REPORT_MS);
+  const wasAlive = aliveAt - until > expectedIntervalMs;
+  const wasAnswered = answeredAt - until > Math.max(expectedIntervalMs, LATE_REPORT_MS);
   return wasAlive || wasAnswered ? undefined : until;
 }
 
@@ -51,17 +51,17 @@ function datingCallsOf(node: ClusterNode, { cluster, contacts }: Evidence): Call
 /** Calls that end long before any election were not what kept the followers from starting one. */
 export function stateOfCalls(calls: Calls, at: Instant): "on time" | "stopped" | "unknown" {
   if (!calls.areRegular) return "unknown";
-  const { until, challengedAt = at, expectedPauseMs } = calls;
-  const dueAt = until + MISSED_CALL_PAUSES * expectedPauseMs;
+  const { until, challengedAt = at, expectedIntervalMs } = calls;
+  const dueAt = until + MISSED_CALL_INTERVALS * expectedIntervalMs;
   if (at < dueAt) return "on time";
-  const timeoutMs = Math.max(CANDIDATE_PAUSE_MS, TIMEOUT_PAUSES * expectedPauseMs);
+  const timeoutMs = Math.max(CANDIDATE_INTERVAL_MS, TIMEOUT_INTERVALS * expectedIntervalMs);
   return Math.min(at, challengedAt) - dueAt <= timeoutMs ? "stopped" : "unknown";
 }
 
 /** Whether the silence may be just the end of some writes, or a late heartbeat, before a handover. */
 export function mayOnlyRest({ uuid }: ClusterNode, { contacts, at }: Evidence): boolean {
   const calls = contacts.of(uuid)?.calls;
-  return calls?.hasHeartbeats !== true || at - calls.until < silenceLimit(calls.expectedPauseMs);
+  return calls?.hasHeartbeats !== true || at - calls.until < silenceLimit(calls.expectedIntervalMs);
 }
 
 /** Whether a leader's calls show a silence that lasts, or that it has just ended as it woke up. */
@@ -72,10 +72,10 @@ export function hasFallenQuiet(node: ClusterNode, evidence: Evidence): boolean {
   // Heartbeats that are too few to date a silence still show that there is one.
   if (findLastCall(node, evidence) !== undefined || !mayOnlyRest(node, evidence)) return true;
 
-  const { ms, until } = calls.lastPause;
-  return at - until <= LATE_REPORT_MS && ms >= silenceLimit(calls.earlierPauseMs);
+  const { ms, until } = calls.lastInterval;
+  return at - until <= LATE_REPORT_MS && ms >= silenceLimit(calls.earlierIntervalMs);
 }
 
-export function silenceLimit(pauseMs: number): number {
-  return Math.max(LEADER_SILENCE.minMs, LEADER_SILENCE.pauses * pauseMs);
+export function silenceLimit(intervalMs: number): number {
+  return Math.max(LEADER_SILENCE.minMs, LEADER_SILENCE.intervals * intervalMs);
 }

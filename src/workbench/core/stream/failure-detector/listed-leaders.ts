@@ -6,7 +6,7 @@
  * 2. Of the listed leaders, those lead that are heard calling. One that only turns to its rival
  *    follows it, and one that sends nothing is silent.
  * 3. A leader's silence counts only against another's calls, a win or a campaign. A stream that
- *    pauses accuses nobody. A campaign may be harmless, so it only puts the leader in doubt.
+ *    intervals accuses nobody. A campaign may be harmless, so it only puts the leader in doubt.
  *
  * `losses.ts` then says when the leader was lost.
  */
@@ -26,7 +26,7 @@ export function judgeAtWin(
 ): Verdict | undefined {
   const { at } = evidence;
   const { aliveAt = at, calls } = own;
-  if (calls === undefined || aliveAt - calls.until > calls.expectedPauseMs) return undefined;
+  if (calls === undefined || aliveAt - calls.until > calls.expectedIntervalMs) return undefined;
   if (stateOfCalls(calls, at) !== "stopped") return undefined;
   return { kind: "silent", since: findLastCall(node, evidence) === undefined ? at : aliveAt };
 }
@@ -53,7 +53,7 @@ export function judgeListed(pair: Pair, evidence: Evidence): Verdict | undefined
 /** Whether a leader's regular calls have stopped, and another member has stood for election since. */
 export function isAbandoned({ calls }: Contact, at: Instant): boolean {
   if (calls?.challengedAt === undefined || !calls.areRegular) return false;
-  return at - calls.aliveAt >= Math.max(EVIDENCE_MS, silenceLimit(calls.expectedPauseMs));
+  return at - calls.aliveAt >= Math.max(EVIDENCE_MS, silenceLimit(calls.expectedIntervalMs));
 }
 
 /** It was listed as leader when we came, and has neither called nor been answered since. */

@@ -18,7 +18,7 @@ import {
   silentSince,
 } from "../../../../viewer/core/cluster/index.ts";
 import {
-  CANDIDATE_PAUSE_MS,
+  CANDIDATE_INTERVAL_MS,
   LATE_REPORT_MS,
   followsLeader,
   listsLate,
@@ -165,7 +165,7 @@ function withBound(
 
   const mayBeOlder = wasHeard(contact)
     ? hasFallenQuiet(node, evidence)
-    : node.isFirstSight !== false && at - contact.watchedFrom < CANDIDATE_PAUSE_MS;
+    : node.isFirstSight !== false && at - contact.watchedFrom < CANDIDATE_INTERVAL_MS;
   return mayBeOlder ? { ...change, isLate: true } : change;
 }
 

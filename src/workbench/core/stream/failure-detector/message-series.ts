@@ -52,7 +52,7 @@ export interface CallSeries {
   /** Its place among that follower's kinds of call. */
   readonly index: number;
   lastAt: number;
-  /** The running mean of the pauses; Infinity until the second call. */
+  /** The running mean of the intervals; Infinity until the second call. */
   periodMs: number;
 }
 

@@ -19,7 +19,7 @@ import type { ContactTable } from "./contact-table.ts";
 import { EVIDENCE_MS } from "./interval-estimator.ts";
 import { LEADER_SILENCE } from "./last-call.ts";
 
-/** The most that one pause adds to `#busyMs`. During a pause, members have nothing to answer. */
+/** The most that one interval adds to `#busyMs`. In a silence, members have nothing to answer. */
 const STEP_MS = 1_000;
 const NOBODY: readonly ClusterNode[] = [];
 
@@ -54,7 +54,7 @@ export class PrintedSilences {
     return [...nodes.values()].filter((node) => {
       const row = this.#contacts.of(node.uuid);
       const lastSign = row?.aliveAt ?? (node.raft?.term ? row?.watchedFrom : undefined);
-      const isExpected = node.role === "leader" && row?.pace.usualPause !== undefined;
+      const isExpected = node.role === "leader" && row?.pace.usualInterval !== undefined;
       const isOverdue = (lastSign ?? Infinity) <= (dueAt ?? -Infinity);
       return isOverdue && (isExpected || this.hasReplies) && isTakingPart(node) === "yes";
     });

@@ -25,7 +25,7 @@ export class ReplyCounter {
   received = 0;
   /** How many came before the next call, or the next burst of calls. */
   inTurn = 0;
-  /** The pause between calls in the slowest streak that got every reply in turn. */
+  /** The interval between calls in the slowest streak that got every reply in turn. */
   slowestAnsweredMs = 0;
   /** The replies expected since it was last heard: their number, rounds, and the first one's time. */
   missed = 0;
@@ -42,9 +42,9 @@ export class ReplyCounter {
   #pending = 0;
   #deadline = -Infinity;
   #pendingInTurn = 0;
-  /** The present streak's length and shortest pause. A mean would be stretched by one stall. */
+  /** The present streak's length and shortest interval. A mean would be stretched by one stall. */
   #streak = 0;
-  #streakPauseMs = Infinity;
+  #streakIntervalMs = Infinity;
 
   constructor(call = "") {
     this.call = call;
@@ -55,9 +55,10 @@ export class ReplyCounter {
     this.#pending = at > this.#deadline ? 1 : this.#pending + 1;
     this.#deadline = at + withinMs;
     if (this.#pendingInTurn > 0) this.#streak = 0;
-    const pauseMs = at - this.expectedAt;
-    this.#streakPauseMs = this.#streak === 0 ? Infinity : Math.min(this.#streakPauseMs, pauseMs);
-    this.#pendingInTurn = pauseMs > FASTEST_REPLY_MS ? 1 : this.#pendingInTurn + 1;
+    const intervalMs = at - this.expectedAt;
+    this.#streakIntervalMs =
+      this.#streak === 0 ? Infinity : Math.min(this.#streakIntervalMs, intervalMs);
+    this.#pendingInTurn = intervalMs > FASTEST_REPLY_MS ? 1 : this.#pendingInTurn + 1;
     this.firstExpectedAt = Math.min(this.firstExpectedAt, at);
     this.expectedAt = at;
     if (this.missed === 0) this.missedSince = at;
@@ -90,7 +91,7 @@ export class ReplyCounter {
     if (this.#pendingInTurn > 0) return;
     this.#streak += 1;
     if (this.#streak < STREAK) return;
-    this.slowestAnsweredMs = Math.max(this.slowestAnsweredMs, this.#streakPauseMs);
+    this.slowestAnsweredMs = Math.max(this.slowestAnsweredMs, this.#streakIntervalMs);
     this.#streak = 0;
   }
 
@@ -119,8 +120,8 @@ export class ReplyCounter {
     this.inTurn /= 2;
   }
 
-  /** The mean pause between the replies that it has missed. */
-  get missedPauseMs(): number {
+  /** The mean interval between the replies that it has missed. */
+  get missedIntervalMs(): number {
     return (this.expectedAt - this.missedSince) / (this.missed - 1);
   }
 

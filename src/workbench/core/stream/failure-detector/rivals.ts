@@ -19,21 +19,21 @@ export interface Pair {
 }
 
 /**
- * A rival has kept calling after this many of both leaders' longest pauses. It takes at least `minMs`,
+ * A rival has kept calling after this many of both leaders' longest intervals. It takes at least `minMs`,
  * unless the other's calls were regular.
  */
-const RIVALRY = { pauses: 3, minMs: UNREPORTED_MS };
+const RIVALRY = { intervals: 3, minMs: UNREPORTED_MS };
 
-/** This is measured by the rival's calls, so a pause of the whole stream doesn't count. */
+/** This is measured by the rival's calls, so a silence of the whole stream doesn't count. */
 export function hasKeptCalling({ own, rival: { calls } }: Pair, after = -Infinity): boolean {
   if (calls === undefined) return false;
-  // Both run the same program, so a long pause beside regular calls was a freeze, and no habit.
+  // Both run the same program, so a long interval beside regular calls was a freeze, and no habit.
   const isHabit = own.calls?.areRegular || !calls.areRegular;
-  const ownPauseMs = isHabit ? (own.calls?.expectedPauseMs ?? 0) : 0;
-  const pauseMs = Math.max(ownPauseMs, calls.expectedPauseMs);
+  const ownIntervalMs = isHabit ? (own.calls?.expectedIntervalMs ?? 0) : 0;
+  const intervalMs = Math.max(ownIntervalMs, calls.expectedIntervalMs);
 
   const minMs = own.calls?.areRegular ? LEADER_SILENCE.minMs : RIVALRY.minMs;
-  const limitMs = Math.max(minMs, RIVALRY.pauses * pauseMs);
+  const limitMs = Math.max(minMs, RIVALRY.intervals * intervalMs);
   return calls.until - Math.max(calls.from, after) >= limitMs;
 }
 

@@ -86,7 +86,7 @@ export class LeaderChanges {
 
     const interval = localView ? localView.peers.get(uuid)?.arrivals : this.#leaders.get(uuid);
     this.#leaders.delete(uuid);
-    const isRegular = interval?.usualPause !== undefined;
+    const isRegular = interval?.usualInterval !== undefined;
     const quietMs = isRegular ? at - interval.lastAt : 0;
 
     // The leader's own word is no hearsay. In a merged stream, `witnesses.own` lists the members that
@@ -98,7 +98,7 @@ export class LeaderChanges {
 
     if (interval?.hasStopped(at, LEADER_SILENCE_MS)) return { quietMs, hearsay: "silent" };
 
-    const isOnTime = isRegular && quietMs < (interval.usualPause ?? 0) + OVERDUE_MS;
+    const isOnTime = isRegular && quietMs < (interval.usualInterval ?? 0) + OVERDUE_MS;
     if (lastCallAt !== undefined) {
       return { quietMs: at - lastCallAt, hearsay: lastCallAt < at ? "silent" : "unknown" };
     }

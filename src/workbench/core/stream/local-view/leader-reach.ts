@@ -185,16 +185,16 @@ function isLeftOut(
   const intervals = views
     .flatMap((each) => (each.followed === uuid && each.peers.get(uuid)) || [])
     .flatMap(({ arrivals, sent }) =>
-      arrivals.usualPause === undefined ? sent.sharedWith(peer.sent) : arrivals,
+      arrivals.usualInterval === undefined ? sent.sharedWith(peer.sent) : arrivals,
     );
 
   // What the leader sends is no measure for a stream that shows only what its own member sends.
-  if (view !== undefined && peer.arrivals.usualPause !== undefined) intervals.push(view.traffic);
+  if (view !== undefined && peer.arrivals.usualInterval !== undefined) intervals.push(view.traffic);
   const timeoutMs = Math.max(...intervals.map((each) => each.timeoutMs()));
 
   return intervals.some(
     (each) =>
-      each.usualPause !== undefined &&
+      each.usualInterval !== undefined &&
       each.lastAt - Math.max(lastAt, each.steadySince) >= timeoutMs,
   );
 }

@@ -176,7 +176,7 @@ describe("the leader that a daemon names", () => {
 
   it("has its intervals learnt anew after a candidacy", () => {
     const { traffic, peers } = viewOf([...fiveOf("beat"), ...CANDIDACY]);
-    expect(traffic.usualPause).toBeUndefined();
+    expect(traffic.usualInterval).toBeUndefined();
     expect(peers.get("a")?.exchanges.lastAt).toBe(-Infinity);
   });
 });

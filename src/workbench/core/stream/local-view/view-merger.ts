@@ -15,7 +15,7 @@ import {
   type Origin,
   REVISION_MS,
   IN_FLIGHT_MS,
-  CANDIDATE_PAUSE_MS,
+  CANDIDATE_INTERVAL_MS,
   followsLeader,
 } from "../../../../viewer/core/protocol/index.ts";
 import { LeaderReach, type Leader } from "./leader-reach.ts";
@@ -335,7 +335,7 @@ function hasRegained(view: LocalView, uuid: string, after: number, at: number): 
 /** Whether a member's own stream still shows it alive. Some streams are quiet when all is well. */
 function isFresh(view: LocalView, all: readonly LocalView[], at: number): boolean {
   const { lastActiveAt, hasRegularArrivals, role } = view;
-  const timeoutMs = followsLeader(role) ? EVIDENCE_MS : CANDIDATE_PAUSE_MS;
+  const timeoutMs = followsLeader(role) ? EVIDENCE_MS : CANDIDATE_INTERVAL_MS;
   if (role === "leader" || at - lastActiveAt < timeoutMs) return true;
   if (hasRegularArrivals) return false;
   return all.some((each) => each.role === "leader") || !isSuspected(view, all);
@@ -372,7 +372,7 @@ function namesRestartedLeader(
   lostAt = Infinity,
 ): boolean {
   const peer = peers.get(uuid);
-  if (peer === undefined || !hasArrivals || peer.arrivals.usualPause !== undefined) return false;
+  if (peer === undefined || !hasArrivals || peer.arrivals.usualInterval !== undefined) return false;
   return peer.returnedAt === peer.changedAt && peer.returnedAt > lostAt;
 }
 
@@ -403,7 +403,7 @@ function hasFallenSilent(leader: LocalView, others: readonly LocalView[], at: nu
   );
   if (
     isReplaced &&
-    traffic.usualPause !== undefined &&
+    traffic.usualInterval !== undefined &&
     at - leader.lastActiveAt >= traffic.timeoutMs()
   ) {
     return true;
@@ -418,7 +418,7 @@ function hasFallenSilent(leader: LocalView, others: readonly LocalView[], at: nu
   if (movedOn.length === 0) return false;
 
   const intervals = [traffic, ...others.flatMap(({ peers }) => peers.get(own)?.arrivals ?? [])];
-  const known = intervals.filter(({ usualPause }) => usualPause !== undefined);
+  const known = intervals.filter(({ usualInterval }) => usualInterval !== undefined);
   if (
     known.length > 0 &&
     known.every((each) => at - aliveAt >= each.timeoutMs(LEADER_SILENCE_MS))
@@ -427,7 +427,7 @@ function hasFallenSilent(leader: LocalView, others: readonly LocalView[], at: nu
   }
 
   // One that is only cut off goes on sending, so its next round must be overdue.
-  if (at - aliveAt < (traffic.usualPause ?? 0) + LEADER_SILENCE_MS) return false;
+  if (at - aliveAt < (traffic.usualInterval ?? 0) + LEADER_SILENCE_MS) return false;
   // A candidate that gives up may still name its former leader, which is no successor.
   const hasSuccessor = ({ role, peers, followed = "", firstAt }: LocalView): boolean =>
     role === "leader" || (peers.get(followed)?.changedAt ?? 0) > Math.max(aliveAt, firstAt);

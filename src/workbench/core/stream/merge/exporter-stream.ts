@@ -139,12 +139,12 @@ export class ExporterStream {
 
   read(sent: Message, at: Instant): void {
     const message = this.withBlanks(sent);
-    const pause = at - (this.lastAt ?? -Infinity);
-    if (pause > OVERDUE_MS) this.#steadySince = at;
+    const interval = at - (this.lastAt ?? -Infinity);
+    if (interval > OVERDUE_MS) this.#steadySince = at;
     if (this.isSilent) this.returnedAt = at;
 
     if (message.ts !== undefined) {
-      this.offset = Math.min(at - message.ts, (this.offset ?? Infinity) + pause * DRIFT);
+      this.offset = Math.min(at - message.ts, (this.offset ?? Infinity) + interval * DRIFT);
     }
 
     this.lateMs = at - (message.ts ?? NaN) - (this.offset ?? NaN) || 0;

@@ -10,16 +10,16 @@ interface Series {
   readonly calls: Calls;
   /** The timeout for the previous leader, or 0. */
   readonly inheritedMs: number;
-  /** How long a pause may be, and when that was worked out. */
+  /** How long an interval may be, and when that was worked out. */
   timeoutMs: number;
   judgedAt: number;
 }
 
-/** A heartbeat is overdue after this many usual pauses, and at least `minMs`. */
-const OVERDUE = { pauses: 2, minMs: 1_000 };
+/** A heartbeat is overdue after this many usual intervals, and at least `minMs`. */
+const OVERDUE = { intervals: 2, minMs: 1_000 };
 /** The pace is judged, and a record is kept, at most this often. */
 const GRAIN_MS = 250;
-/** A new leader's first calls may not yet show how long the source's pauses get. */
+/** A new leader's first calls may not yet show how long the source's intervals get. */
 const LEARNING_MS = 15_000;
 const SERIES_LIMIT = 64;
 
@@ -37,7 +37,7 @@ export class HeartbeatRecords extends MemberRecords<LastHeartbeat> {
       const inheritedMs = at - calls.from < LEARNING_MS ? series.inheritedMs : 0;
       series.timeoutMs =
         isExpected && calls.areRegular
-          ? Math.max(OVERDUE.minMs, inheritedMs, OVERDUE.pauses * calls.expectedPauseMs)
+          ? Math.max(OVERDUE.minMs, inheritedMs, OVERDUE.intervals * calls.expectedIntervalMs)
           : Infinity;
     }
 

@@ -7,7 +7,7 @@
  */
 import type { Instant } from "../../../../viewer/core/base/index.ts";
 import { type ClusterNode, isUnreachable } from "../../../../viewer/core/cluster/index.ts";
-import { CANDIDATE_PAUSE_MS, followsLeader } from "../../../../viewer/core/protocol/index.ts";
+import { CANDIDATE_INTERVAL_MS, followsLeader } from "../../../../viewer/core/protocol/index.ts";
 import type { MemberPath } from "./contacts.ts";
 
 /** A group of members, given by their indexes in the list of members. */
@@ -56,7 +56,7 @@ export function observedGroups(
     const alive = groups
       .map((group) => group.filter((index) => isRunning[index]))
       .filter((group) =>
-        group.some((index) => hasSent(index, Math.max(since, at - CANDIDATE_PAUSE_MS))),
+        group.some((index) => hasSent(index, Math.max(since, at - CANDIDATE_INTERVAL_MS))),
       );
     if (alive.length < Math.max(2, best.length)) return;
 
@@ -146,8 +146,8 @@ function isInContact(path: MemberPath, paths: readonly MemberPath[]): boolean {
 function isSteady(sentAt: readonly number[], at: Instant): boolean {
   const times = sentAt.slice(0, MIN_ROUNDS + 1);
   if (times.length <= MIN_ROUNDS) return false;
-  const pauses = times.map((time, index) => (times[index - 1] ?? at) - time);
-  return Math.max(...pauses) < 1.5 * Math.min(...pauses.slice(1));
+  const intervals = times.map((time, index) => (times[index - 1] ?? at) - time);
+  return Math.max(...intervals) < 1.5 * Math.min(...intervals.slice(1));
 }
 
 export function pathsAcross(

@@ -26,7 +26,7 @@ import {
   LATE_REPORT_MS,
   REACTION_MS,
   STAGGER_MS,
-  CANDIDATE_PAUSE_MS,
+  CANDIDATE_INTERVAL_MS,
 } from "../../../../viewer/core/protocol/index.ts";
 import type { Split, SplitSide } from "../../../../viewer/core/picture/overlays/index.ts";
 import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
@@ -44,7 +44,7 @@ import {
   pathsAcross,
 } from "./observed-groups.ts";
 
-const WINDOW_MS = 2 * CANDIDATE_PAUSE_MS;
+const WINDOW_MS = 2 * CANDIDATE_INTERVAL_MS;
 /**
  * Splits are not detected in larger clusters, because the work grows with the square of the nodes.
  */

@@ -4,7 +4,7 @@ import type { SnapshotFact } from "../../../stream/journal/index.ts";
 import { CATCH_UP_LIMIT_MS, type SentSnapshot } from "../../../stream/replicated-log/index.ts";
 
 /** A snapshot that comes in parts has stopped if none came for this long. */
-const PART_PAUSE_MS = 5_000;
+const PART_INTERVAL_MS = 5_000;
 
 export class MemberSnapshots {
   /**
@@ -62,7 +62,7 @@ export class MemberSnapshots {
     if (this.#coming === undefined) return this.#installed;
     const { fact, formerEnd } = this.#coming;
     const { leader, index, stage, at } = fact;
-    const hasStopped = now - at >= (stage === "part" ? PART_PAUSE_MS : CATCH_UP_LIMIT_MS);
+    const hasStopped = now - at >= (stage === "part" ? PART_INTERVAL_MS : CATCH_UP_LIMIT_MS);
     return hasStopped ? this.#installed : { leader, index, formerEnd };
   }
 }

@@ -60,13 +60,13 @@ const ELECTIONS = 31;
 /**
  * Returns how long a cluster may lack a leader before an alarm is raised, unless the user has set
  * that. It is twice the usual election, or twice the longest of `electionTimeouts` (in ms) if that
- * is more, rounded up to whole seconds. It is also at least twice `usualPause`, the time between
+ * is more, rounded up to whole seconds. It is also at least twice `usualInterval`, the time between
  * messages, since an election can't be seen faster than the cluster sends.
  */
 export function learnedLeaderlessThreshold(
   incidents: readonly Incident[],
   electionTimeouts: readonly number[],
-  usualPause: Duration | undefined,
+  usualInterval: Duration | undefined,
 ): Duration {
   const elections: number[] = [];
   for (const incident of incidents) {
@@ -83,7 +83,7 @@ export function learnedLeaderlessThreshold(
       ? DEFAULT_LEADERLESS_MS
       : FACTOR * Math.max(usual ?? 0, timeout ?? 0);
 
-  const least = Math.max(MIN_LEADERLESS_MS, FACTOR * (usualPause ?? 0));
+  const least = Math.max(MIN_LEADERLESS_MS, FACTOR * (usualInterval ?? 0));
   const wanted = Math.min(MAX_LEADERLESS_MS, Math.max(least, learned));
   return duration(Math.ceil(wanted / 1_000) * 1_000);
 }

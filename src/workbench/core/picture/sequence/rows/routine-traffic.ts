@@ -10,9 +10,9 @@ import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
 const READABLE_RATE = 30;
 /**
  * An unknown kind of message is routine too, once it has come more than `count` times on one edge
- * with pauses of at most `pauseMs`. It then stays routine for `lastsMs`.
+ * at intervals of at most `intervalMs`. It then stays routine for `lastsMs`.
  */
-const STEADY = { count: 3, pauseMs: 3_000, lastsMs: 60_000, mostEdges: 256 };
+const STEADY = { count: 3, intervalMs: 3_000, lastsMs: 60_000, mostEdges: 256 };
 /** A heartbeat is on time within this multiple of its last interval. */
 const JITTER = 1.5;
 
@@ -104,7 +104,7 @@ export function isSteady(traffic: KindTraffic, edge: number, at: number): boolea
   const { runs } = traffic;
   if (runs === undefined) return false;
   const run = runs.get(edge);
-  const count = run !== undefined && at - run.at <= STEADY.pauseMs ? run.count + 1 : 1;
+  const count = run !== undefined && at - run.at <= STEADY.intervalMs ? run.count + 1 : 1;
   if (run === undefined && runs.size === STEADY.mostEdges) runs.clear();
   runs.set(edge, { at, count });
   if (count > STEADY.count) traffic.steadyUntil = at + STEADY.lastsMs;
