@@ -5,7 +5,7 @@ import { anyWin } from "../../tests/support/core/wins.ts";
 import { requireValue } from "../viewer/core/base/index.ts";
 import { isCut, leaderOf } from "../classroom/core/simulation/index.ts";
 import { summarize } from "../workbench/app/summary/summarize.ts";
-import { splitInView } from "../workbench/app/store/index.ts";
+import { partitionInView } from "../workbench/app/store/index.ts";
 import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
 
 const numbersIn = (text = "") => [...text.matchAll(/node-(\d+)/g)].map(([, id]) => Number(id));
@@ -34,7 +34,7 @@ it.each([
     const hold = (isTrue: boolean) => isTrue || wrong.push(`${second} s: ${lead} ${rest}`);
     hold(line.pill === "Live" && !line.isUnconfirmed && !anyWin({ shownBy: "sight" }).test(lead));
 
-    for (const { members } of splitInView(state())?.sides ?? []) {
+    for (const { members } of partitionInView(state())?.sides ?? []) {
       const side = members.flatMap((uuid) =>
         numbersIn(state().cluster.nodes.get(uuid)?.commonName),
       );

@@ -58,12 +58,12 @@ it("shows a follower's cell after the entry has landed, and before its reply lea
 it("takes a healed cut away before a message crosses it, and tells that", () => {
   const sides: (readonly string[])[] = [];
   const frames = film("16:57:07", "16:57:11", ({ picture, flying, sentence }) => {
-    if (sides.length === 0) sides.push(...picture.split!.sides.map(({ members }) => members));
+    if (sides.length === 0) sides.push(...picture.partition!.sides.map(({ members }) => members));
     const isCrossing = flying.some(({ source, target }) =>
       sides.some((side) => side.includes(source) !== side.includes(target)),
     );
     const isCut =
-      picture.split !== undefined ||
+      picture.partition !== undefined ||
       [...(picture.problems?.lines.values() ?? [])].some(({ text }) => text === "cut off");
     return { isCrossing, isCut, lead: sentence.split(".")[0] };
   });

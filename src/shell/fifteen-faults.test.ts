@@ -37,7 +37,7 @@ test("failed rounds that outlast a cut draw it, if they name it", { tags: "long"
       .filter(({ explanation }) => explanation.includes("The split left"))
       .map((step) => cutsInSlowMotion({ replay: { ...replay, steps: [step] }, step: 0 }, live));
   });
-  expect(new Set(cuts.map((each) => each?.split?.sides.length))).toEqual(new Set([2]));
+  expect(new Set(cuts.map((each) => each?.partition?.sides.length))).toEqual(new Set([2]));
 });
 
 test(
@@ -55,7 +55,7 @@ test(
       const step = nodes.findIndex(({ raft }) => raft!.term! >= deposer.term);
       const { role, raft } = nodes[step]!;
       const cuts = cutsInSlowMotion({ replay: { ...replay, steps: replay.folded }, step }, live);
-      return [[role, raft?.term, cuts?.split]];
+      return [[role, raft?.term, cuts?.partition]];
     });
 
     expect(pictures).toEqual([

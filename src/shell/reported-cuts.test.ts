@@ -5,7 +5,7 @@ import { shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { verdictAt } from "../../tests/support/verdicts.ts";
-import { drawnCutLinks, splitInView } from "../workbench/app/store/split-in-view.ts";
+import { drawnCutLinks, partitionInView } from "../workbench/app/store/partition-in-view.ts";
 import { sessionHistory } from "../workbench/app/store/index.ts";
 import { assess } from "../viewer/core/cluster/index.ts";
 import { instant } from "../viewer/core/base/index.ts";
@@ -15,7 +15,7 @@ import {
   encode,
   readOrigin,
 } from "../viewer/core/protocol/index.ts";
-import { commitText } from "../workbench/core/stream/splits/index.ts";
+import { commitText } from "../workbench/core/stream/partitions/index.ts";
 import { originOf } from "../../tests/support/core/origins.ts";
 
 const EPOCH = 1_800_000_000_000;
@@ -49,7 +49,7 @@ function watch(kind = "real etcd") {
     send(at, { type: "state", nodes, origin: { ...originOf(kind), cuts }, ts: EPOCH + at });
   };
 
-  const split = () => splitInView(page.store.getState());
+  const split = () => partitionInView(page.store.getState());
   const findings = () => page.inbox.findings.detectors.reportedCuts.findings;
   page.inbox.onStatus({ type: "open", at: instant(0) });
   return { page, send, report, split, findings };
@@ -126,7 +126,7 @@ test("the simulated demo's split is shown exactly while it lasts", { tags: "long
   for (let ms = 0; ms < 65_000; ms += 500) {
     environment.pass(500);
     const state = app.store.getState();
-    const split = splitInView({ ...state, cluster: state.session!.journal.observer.cluster });
+    const split = partitionInView({ ...state, cluster: state.session!.journal.observer.cluster });
     expect(split !== undefined).toBe(world().network.groups.length > 0);
     if (split) dates.add(split.since);
   }

@@ -84,7 +84,7 @@ it("takes back health and tolerance for a split that no problem tells yet", () =
   } as const;
 
   expect(assessSituation(cluster)).toMatchObject({ state: "healthy", spare: 1 });
-  expect(assessSituation(cluster, { split })).toMatchObject({
+  expect(assessSituation(cluster, { partition: split })).toMatchObject({
     state: "degraded",
     spare: undefined,
   });

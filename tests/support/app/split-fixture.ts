@@ -1,5 +1,5 @@
 /** For tests: a page that watches a cluster which may split. Nodes are given by their numbers. */
-import { splitInView } from "../../../src/workbench/app/store/split-in-view.ts";
+import { partitionInView } from "../../../src/workbench/app/store/partition-in-view.ts";
 import { encode } from "../../../src/viewer/core/protocol/index.ts";
 import {
   type Action,
@@ -20,7 +20,7 @@ function watchingPage() {
     Number(page.store.getState().cluster.nodes.get(uuid)?.commonName.replace("node-", ""));
 
   const sides = () =>
-    (splitInView(page.store.getState())?.sides ?? [])
+    (partitionInView(page.store.getState())?.sides ?? [])
       .map(({ members, voters, share = "" }) => {
         const numbers = members.map(numberOf).toSorted((a, b) => a - b);
         return { numbers, text: `${numbers.join(" ")}: ${voters} ${share}`.trim() };
@@ -35,7 +35,7 @@ function watchingPage() {
         .map(({ text }) => text)
         .join(" | "),
     split() {
-      const split = splitInView(page.store.getState());
+      const split = partitionInView(page.store.getState());
       if (split === undefined) throw new Error("there is no split");
       return split;
     },

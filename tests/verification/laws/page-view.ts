@@ -67,7 +67,7 @@ export function pageViewOf(state: AppState): PageView {
   );
   const hasRivals = kind === "rival-leaders";
   const leader = hasRivals ? committer : subjects[0];
-  const { election, missing = [], split } = claims;
+  const { election, missing = [], partition: split } = claims;
   const sizes = split?.sides.map(({ voters }) => voters) ?? [];
   const apart = sizes.reduce((sum, size) => sum + size, 0) - Math.max(...sizes);
 

@@ -1,5 +1,5 @@
 /** Reports members that are cut off together as one partition, and names its sides. */
-import { sidesOf } from "../../../../src/workbench/core/stream/splits/index.ts";
+import { sidesOf } from "../../../../src/workbench/core/stream/partitions/index.ts";
 import type { FailingLink, Sides } from "../../../../src/viewer/core/protocol/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 import { HOLD_MS, answers, explainedIn, memberEvidence } from "./symptoms.ts";

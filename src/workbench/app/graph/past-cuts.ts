@@ -2,11 +2,11 @@
 import { areApart } from "../../../viewer/core/picture/scene/index.ts";
 import type { Session } from "../store/index.ts";
 
-/** Whether the source had reported a cut between them at `at`, or a split was seen then. */
+/** Whether the source had reported a cut between them at `at`, or a partition was seen then. */
 export function wasCutAt({ findings }: Session, from: string, to: string, at: number): boolean {
   if (findings === undefined) return false;
-  const { reportedCuts, splits } = findings.detectors;
-  if (areApart(splits.sightings.seenAt(at)?.sides ?? [], from, to)) return true;
+  const { reportedCuts, partitions } = findings.detectors;
+  if (areApart(partitions.sightings.seenAt(at)?.sides ?? [], from, to)) return true;
 
   return reportedCuts.findings
     .filter((cut) => cut.from <= at && at <= (cut.until ?? Infinity))

@@ -9,7 +9,7 @@ import {
   type SourceName,
   hasSelection,
 } from "../store/index.ts";
-import { nextSplitAt } from "../store/split-in-view.ts";
+import { nextPartitionAt } from "../store/partition-in-view.ts";
 import { SessionPicture } from "./session-picture.ts";
 import type { GraphModel, GraphSelection, Stage } from "../../../viewer/app/graph/index.ts";
 
@@ -69,9 +69,9 @@ export function createGraphModel(deps: ModelDeps): GraphModel {
         isPublishing = false;
       }
     },
-    endFrame: (shown) => actions.publishDrawn(shown?.held, shown?.split),
+    endFrame: (shown) => actions.publishDrawn(shown?.held, shown?.partition),
     interrupt: () => picture?.interrupt(),
-    nextChangeAt: () => nextSplitAt(store.getState()),
+    nextChangeAt: () => nextPartitionAt(store.getState()),
     theme: () => store.getState().theme,
     get isEmbedded() {
       return readAddress().isEmbedded;

@@ -154,7 +154,7 @@ function cellText(cell: Cell, behind: string | undefined): string {
 }
 
 /**
- * The row with the brace and remark below one side of a split. It keeps its height when empty, so
+ * The row with the brace and remark below one side of a partition. It keeps its height when empty, so
  * that nothing jumps. Screen readers skip it, because the cells' labels say the same.
  */
 function BraceRow({ brace }: { brace: Brace | undefined }) {

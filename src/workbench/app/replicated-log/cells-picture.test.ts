@@ -16,7 +16,11 @@ function captionOf(terms: readonly number[]): string | undefined {
   }));
 
   send(1, { type: "state", nodes });
-  const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
+  const context = {
+    cluster: inbox.journal.observer.cluster,
+    partition: undefined,
+    isLastKnown: false,
+  };
   return cellsPicture(history.logsAt(instant(1)), context).caption?.lead;
 }
 
@@ -43,7 +47,11 @@ it.each([
   }));
 
   send(1, { type: "state", nodes });
-  const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
+  const context = {
+    cluster: inbox.journal.observer.cluster,
+    partition: undefined,
+    isLastKnown: false,
+  };
   const { caption } = cellsPicture(history.logsAt(instant(1)), context);
   expect(`${caption?.lead} ${caption?.rest}`).toContain(words);
   expect(caption?.lead).not.toContain("at least three");
@@ -61,7 +69,11 @@ function pictureOfCopies(terms: readonly number[], commitIndex: number, conteste
   };
   const members = new Map(terms.map((term, index) => [`n${index}`, logOf(term)]));
   const committed = runs.filter(({ last }) => last <= commitIndex);
-  const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
+  const context = {
+    cluster: inbox.journal.observer.cluster,
+    partition: undefined,
+    isLastKnown: false,
+  };
 
   const { caption, rows } = cellsPicture({ members, committed, contested }, context);
   const cells = rows.flatMap((row) => row.cells).filter(({ first }) => first === 22);

@@ -43,7 +43,7 @@ export interface Cell extends CellLook, LogColumn {
   readonly isDoomed?: boolean;
 }
 
-/** A remark below one side of a split, about the columns `from` to `to`. */
+/** A remark below one side of a partition, about the columns `from` to `to`. */
 export interface Brace {
   readonly kind: keyof typeof text.braces;
   readonly from: number;
@@ -82,7 +82,7 @@ export function cellsPicture(
   context: LogContext,
   write?: WriteView,
 ): CellsPicture {
-  const { cluster, split, requests = [] } = context;
+  const { cluster, partition, requests = [] } = context;
   const returning = write?.return;
   const followed = returning ? undefined : write?.entry.index;
   const hasLetter = write && letterOf(write.entry, nameIn(logs, write.entry));
@@ -99,7 +99,7 @@ export function cellsPicture(
   const current = rows.map((row) =>
     logs.members.get(row.uuid)?.isOld ? { ...row, cells: [] } : row,
   );
-  const hasBraces = split?.sides.length === 2 && write === undefined;
+  const hasBraces = partition?.sides.length === 2 && write === undefined;
   const caption = write
     ? { lead: write.caption.lead, rest: "" }
     : hasBraces
@@ -114,7 +114,7 @@ export function cellsPicture(
     wholeName: write && name && text.named(write.entry.index, name),
     rows: rows.map((row, at) => {
       const endsSide = rows.findLastIndex(({ side }) => side === row.side) === at;
-      const side = hasBraces && endsSide && split.sides[row.side];
+      const side = hasBraces && endsSide && partition.sides[row.side];
       return side ? { ...row, endsSide: true, brace: braceOf(current, row.side, side.share) } : row;
     }),
     caption: withTwoTerms(caption, logs, rows),
@@ -213,7 +213,7 @@ function braceOf(
       : { kind, from: Math.min(...found), to: Math.max(...found) };
   };
 
-  // Whether the other side certainly lacks this entry. Only such entries show the split's effect.
+  // Whether the other side certainly lacks this entry. Only such entries show the partition's effect.
   const isOnlyHere = ({ entry }: Cell, at: number): boolean =>
     entry !== undefined &&
     rows.every((row) => row.side === side || has(row.cells[at], entry) === false);

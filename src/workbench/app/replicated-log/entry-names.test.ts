@@ -26,7 +26,11 @@ function append(prevLogIndex: number, ...fields: readonly object[]): Message {
 }
 
 function shown({ inbox, history }: ReturnType<typeof watchLog>, at = 1_000) {
-  const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
+  const context = {
+    cluster: inbox.journal.observer.cluster,
+    partition: undefined,
+    isLastKnown: false,
+  };
   const { rows, caption } = cellsPicture(history.logsAt(instant(at)), context);
   const names = rows[0]?.cells.flatMap(({ name }) => name ?? []);
   return { names, caption: `${caption?.lead} ${caption?.rest}` };

@@ -9,13 +9,13 @@ import {
   statusOf,
 } from "../../../viewer/core/cluster/index.ts";
 import type { MemberRequest } from "../../../viewer/core/clients/index.ts";
-import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
+import type { Partition } from "../../../viewer/core/picture/overlays/index.ts";
 import { nodeLabel, shortLabel } from "../ui/controls/index.ts";
 import type { logText } from "./replicated-log.text.ts";
 
 export interface LogContext {
   readonly cluster: Cluster;
-  readonly split: Split | undefined;
+  readonly partition: Partition | undefined;
   readonly isLastKnown: boolean;
   readonly requests?: readonly MemberRequest[];
 }
@@ -33,7 +33,7 @@ export interface RowMember {
   readonly status: NodeStatus;
   /** Whether the member is down or not reporting. Its log is then shown as it was last seen. */
   readonly isStale: boolean;
-  /** The index of the member's side in a split. Members on no side get the highest index. */
+  /** The index of the member's side in a partition. Members on no side get the highest index. */
   readonly side: number;
   readonly isAfterCut: boolean;
 }
@@ -50,15 +50,15 @@ export interface LogPicture<Row> {
 const NAME_LETTERS = 12;
 
 /**
- * Describes the members for the rows, sorted by name. They keep that order during a split, unless that
+ * Describes the members for the rows, sorted by name. They keep that order during a partition, unless that
  * takes more cuts than there are sides. Then they are grouped by side.
  */
 export function orderedMembers(
   uuids: readonly string[],
   context: LogContext,
 ): readonly RowMember[] {
-  const { cluster, split, isLastKnown } = context;
-  const sides = split?.sides ?? [];
+  const { cluster, partition, isLastKnown } = context;
+  const sides = partition?.sides ?? [];
   const cut = nameCutter(() => uuids.map((uuid) => shortLabel(cluster, uuid)));
 
   const members = uuids

@@ -10,7 +10,7 @@ import {
   nameIn,
   termInRuns,
 } from "../../core/stream/replicated-log/index.ts";
-import type { SplitLeaders } from "../../core/stream/splits/index.ts";
+import type { PartitionLeaders } from "../../core/stream/partitions/index.ts";
 import { type Session, sessionHistory } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 
@@ -45,7 +45,7 @@ export function isClientWrite(
 export function findUncommittedWrite(
   session: Session,
   now: Instant,
-  { minorityLeader, working }: SplitLeaders,
+  { minorityLeader, working }: PartitionLeaders,
 ): UncommittedWrite | undefined {
   if (minorityLeader === undefined || !session.journal.logTape.hasIndexes) return undefined;
 

@@ -8,7 +8,7 @@ import { type WonElection, replayWrite } from "../../core/history/tell/write-rep
 import { requestsOf, serialMarksOf } from "../../../viewer/core/clients/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import { type Session, sessionHistory } from "../store/index.ts";
-import { toldSplitAt } from "../store/replay-cuts.ts";
+import { toldPartitionAt } from "../store/replay-cuts.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { memberNames } from "../ui/session-history.ts";
 
@@ -23,7 +23,7 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
     cluster,
     elections,
     nameOf,
-    splitAt: (then, at) => toldSplitAt(session, then, at),
+    partitionAt: (then, at) => toldPartitionAt(session, then, at),
     isSkipped: serialMarksOf(requestsOf(cluster), entry).isSkipped === true,
   });
 }

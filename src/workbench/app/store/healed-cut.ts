@@ -1,10 +1,10 @@
 /** Finds a partition that has just healed. Its card ends a moment later, on longer evidence. */
 import { type Instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
 import { LATE_REPORT_MS, type ReportedProblem } from "../../../viewer/core/protocol/index.ts";
-import { countSidesApart } from "../../core/stream/splits/index.ts";
+import { countSidesApart } from "../../core/stream/partitions/index.ts";
 import type { AppState } from "./app-store.ts";
 import { allProblems, ongoingProblems } from "./problems.ts";
-import { flownUntil, splitInView } from "./split-in-view.ts";
+import { flownUntil, partitionInView } from "./partition-in-view.ts";
 
 /** A cut has "just" healed for this long. */
 const NEWS_MS = 8_000;
@@ -16,7 +16,7 @@ export function findHealedCut(state: AppState, now: Instant): ReportedProblem | 
   const { session, cluster } = state;
   const cut = allProblems(state).findLast(({ sides, from }) => sides !== undefined && from <= now);
   if (!session || !cut?.sides || now - (cut.until ?? now) >= NEWS_MS) return undefined;
-  if (splitInView({ ...state, slowMotion: undefined }) !== undefined) return undefined;
+  if (partitionInView({ ...state, slowMotion: undefined }) !== undefined) return undefined;
 
   const since = Math.max(cut.from + LATE_REPORT_MS, now - CONTACT_MS);
   const time = { since, until: flownUntil(state, now) };

@@ -11,7 +11,7 @@ export {
 export { reportedIn, sessionHistory, sharedHistory } from "./shared-history.ts";
 export { newestSituation, situationInView } from "./situation.ts";
 export { sourceKey } from "./source-key.ts";
-export { splitInView } from "./split-in-view.ts";
+export { partitionInView } from "./partition-in-view.ts";
 export { type FormatInstant, instantFormat } from "./instant-format.ts";
 export { createAnnouncer } from "./announcer.ts";
 export { type PageVisit, decideVisit, trustedExporters } from "./page-visit.ts";

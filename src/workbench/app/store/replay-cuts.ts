@@ -5,14 +5,14 @@ import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
 import type { Cluster } from "../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../viewer/core/event-log/index.ts";
 import { IN_FLIGHT_MS } from "../../../viewer/core/protocol/index.ts";
-import { splitAmong, splitDuring } from "../../core/stream/splits/index.ts";
-import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
+import { partitionAmong, partitionDuring } from "../../core/stream/partitions/index.ts";
+import type { Partition } from "../../../viewer/core/picture/overlays/index.ts";
 import { sessionProblems } from "./problems.ts";
 import type { Session } from "./session.ts";
 import type { SlowMotion } from "./slices/playback.ts";
 
 interface StepCuts {
-  readonly split: Split | undefined;
+  readonly partition: Partition | undefined;
   /** The single links that the source had reported as cut. */
   readonly links: readonly NodePair[];
 }
@@ -21,35 +21,43 @@ function lastsAt(at: Instant): (span: { from: number; until?: number | undefined
   return ({ from, until = Infinity }) => from <= at && at < until;
 }
 
-/** The split that the cards tell of an instant. `cluster` has the members as they were then. */
-export function toldSplitAt(session: Session, cluster: Cluster, at: Instant): Split | undefined {
+/** The partition that the cards tell of an instant. `cluster` has the members as they were then. */
+export function toldPartitionAt(
+  session: Session,
+  cluster: Cluster,
+  at: Instant,
+): Partition | undefined {
   const { list = [], staged = [] } = sessionProblems(session) ?? {};
-  return splitAmong([...list, ...staged].filter(lastsAt(at)), cluster);
+  return partitionAmong([...list, ...staged].filter(lastsAt(at)), cluster);
 }
 
-/** The split that the live graph drew at an instant, unless reports that were on their way ended it. */
-function seenSplitAt({ findings }: Session, cluster: Cluster, at: Instant): Split | undefined {
-  const sightings = findings?.detectors.splits.sightings;
+/** The partition that the live graph drew at an instant, unless reports that were on their way ended it. */
+function seenPartitionAt(
+  { findings }: Session,
+  cluster: Cluster,
+  at: Instant,
+): Partition | undefined {
+  const sightings = findings?.detectors.partitions.sightings;
   const seen = sightings?.seenAt(at);
   if (seen === undefined || seen !== sightings?.seenAt(at + IN_FLIGHT_MS)) return undefined;
-  return splitAmong([{ ...seen, confidence: "probable", beganUnseen: true }], cluster);
+  return partitionAmong([{ ...seen, confidence: "probable", beganUnseen: true }], cluster);
 }
 
-const splitInMessages = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
-  splitDuring(eventLog, cluster, at),
+const partitionInMessages = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
+  partitionDuring(eventLog, cluster, at),
 );
 
-/** A split may become evident only after it began, so this looks at later steps too. */
-function inferredSplit(
+/** A partition may become evident only after it began, so this looks at later steps too. */
+function inferredPartition(
   { type, steps }: Replay,
   step: ReplayStep,
   at: Instant,
   eventLog: EventLog,
-): Split | undefined {
+): Partition | undefined {
   return steps
     .slice(type === "write" ? steps.indexOf(step) : -1)
-    .map((each) => splitInMessages(each, eventLog))
-    .find((split) => split !== undefined && split.since <= at);
+    .map((each) => partitionInMessages(each, eventLog))
+    .find((partition) => partition !== undefined && partition.since <= at);
 }
 
 /** Whether the step shows that a message got from one of these groups of members to another. */
@@ -85,7 +93,7 @@ function isCrossed(
 }
 
 /** Whether the cards put the silence between these sides down to single links. */
-function isToldAsLinks({ evidence, sides }: Split, session: Session, at: Instant): boolean {
+function isToldAsLinks({ evidence, sides }: Partition, session: Session, at: Instant): boolean {
   if (evidence !== "no replies" && evidence !== "no messages") return false;
   const sideOf = (uuid: string): number => sides.findIndex(({ members }) => members.includes(uuid));
   return (sessionProblems(session)?.list ?? [])
@@ -98,13 +106,15 @@ const cutsOfStep = memoizeWeak(
     const at = step.picturedAt ?? step.at;
     // Silence is a poor guide beside a source that says who is apart.
     const isReported =
-      step.cluster.origin?.cuts !== undefined || session.findings?.detectors.splits.knowsReach;
-    const inferred = isReported ? undefined : inferredSplit(replay, step, at, session.fullEventLog);
+      step.cluster.origin?.cuts !== undefined || session.findings?.detectors.partitions.knowsReach;
+    const inferred = isReported
+      ? undefined
+      : inferredPartition(replay, step, at, session.fullEventLog);
     const isBorneOut = inferred !== undefined && !isToldAsLinks(inferred, session, at);
-    const split = isBorneOut
+    const partition = isBorneOut
       ? inferred
-      : (toldSplitAt(session, step.cluster, at) ?? seenSplitAt(session, step.cluster, at));
-    const sides = split?.sides.map(({ members }) => members) ?? [];
+      : (toldPartitionAt(session, step.cluster, at) ?? seenPartitionAt(session, step.cluster, at));
+    const sides = partition?.sides.map(({ members }) => members) ?? [];
 
     const links = (session.findings?.detectors.reportedCuts.findings ?? [])
       .filter(lastsAt(at))
@@ -112,7 +122,7 @@ const cutsOfStep = memoizeWeak(
       .filter(({ from, to }) => !isCrossed([[from], [to]], step, replay))
       .map(({ from, to }): NodePair => [from, to]);
 
-    return { split: isCrossed(sides, step, replay) ? undefined : split, links };
+    return { partition: isCrossed(sides, step, replay) ? undefined : partition, links };
   },
 );
 

@@ -24,7 +24,7 @@ import { instantFormat } from "./instant-format.ts";
 import { ongoingDoubt, sessionProblems } from "./problems.ts";
 import { type Session, problemsTime } from "./session.ts";
 import { sessionHistory } from "./shared-history.ts";
-import { splitInView } from "./split-in-view.ts";
+import { partitionInView } from "./partition-in-view.ts";
 
 /** The situation at `now`, or the last known one if no message confirms it any more. */
 export function situationInView(state: AppState, now: Instant): Situation {
@@ -43,8 +43,16 @@ export function situationInView(state: AppState, now: Instant): Situation {
 
   // Heartbeats don't wait for the drawn moment, so the picture may show what has settled its doubt.
   const doubt = ongoingDoubt(session, problemsTime(state, now), state.drawn?.until);
-  const split = splitInView({ ...state, slowMotion: undefined });
-  return assessSituation(cluster, { at: now, grace, ongoing, doubt, split, watched, readClock });
+  const partition = partitionInView({ ...state, slowMotion: undefined });
+  return assessSituation(cluster, {
+    at: now,
+    grace,
+    ongoing,
+    doubt,
+    partition,
+    watched,
+    readClock,
+  });
 }
 
 /** The cluster, with the verdict on all Raft groups at `now` if the open logs have many of them. */

@@ -123,7 +123,7 @@ it("keeps the sides of a split in the sentence about a vote", () => {
   const { votes, claims } = sentenceIn(all.page.store.getState());
   expect(read(all)).toBe("The cluster has split. d and e refused to vote for c.");
   expect(votes).toBeDefined();
-  expect(claims?.split?.sides.map(({ members }) => members)).toEqual([
+  expect(claims?.partition?.sides.map(({ members }) => members)).toEqual([
     ["id-a", "id-b"],
     ["id-c", "id-d", "id-e"],
   ]);

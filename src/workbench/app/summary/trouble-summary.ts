@@ -1,7 +1,7 @@
-/** The summary's sentences about a split, an outage or a problem, and an election beside them. */
+/** The summary's sentences about a partition, an outage or a problem, and an election beside them. */
 import { type Situation, sentenceAfter } from "../../core/stream/analysis/index.ts";
 import { LATE_REPORT_MS } from "../../../viewer/core/protocol/index.ts";
-import { splitSentence } from "../../core/stream/splits/index.ts";
+import { partitionSentence } from "../../core/stream/partitions/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { findUncommittedWrite } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
@@ -17,35 +17,36 @@ import {
   withCaveat,
 } from "./summary.text.ts";
 import { wordsOf } from "./wordings.ts";
-import { describeSplitWrites, describeWaitingWrite } from "./write-summary.ts";
+import { describePartitionWrites, describeWaitingWrite } from "./write-summary.ts";
 
 /**
  * The sentence about a network split. It is undefined if there is none, or if the source itself
  * reports a problem, because that report names the cause.
  */
-export function describeSplit(
+export function describePartition(
   { session }: AppState,
   situation: Situation,
   line: ExplainedLine,
 ): SummarySentence | undefined {
-  const { cluster, split, hasProblem, at } = situation;
+  const { cluster, partition, hasProblem, at } = situation;
   const isReported = hasProblem && session?.findings?.isLeftToSource !== false;
-  if (isReported || split === undefined || session === undefined) return undefined;
+  if (isReported || partition === undefined || session === undefined) return undefined;
 
-  const claims = { split };
-  const write = findUncommittedWrite(session, at, split);
+  const claims = { partition };
+  const write = findUncommittedWrite(session, at, partition);
   const entry = write?.entry;
-  const ofWrites = write && describeSplitWrites(write, split, cluster);
-  if (entry && write?.rival && split.working) {
-    const rest = ofWrites ?? text.bothTookWrites(shortLabel(cluster, split.working.uuid));
+  const ofWrites = write && describePartitionWrites(write, partition, cluster);
+  if (entry && write?.rival && partition.working) {
+    const rest = ofWrites ?? text.bothTookWrites(shortLabel(cluster, partition.working.uuid));
     return { lead: text.hasSplit, rest, entry, isAboutEntry: true, claims };
   }
 
   // Keep saying that the leader is cut off until the other side has elected its own.
-  const sentence = describeCutOffLeader(situation) ?? splitSentence(split, cluster, ofWrites);
+  const sentence =
+    describeCutOffLeader(situation) ?? partitionSentence(partition, cluster, ofWrites);
   const isSuccessorDown = situation.cause?.type === "successor-down";
   const lead = isSuccessorDown ? `${line.cause} ${sentence.lead}` : sentence.lead;
-  const gist = split.isInferred ? text.hasProbablySplit : text.hasSplit;
+  const gist = partition.isInferred ? text.hasProbablySplit : text.hasSplit;
   return { ...sentence, lead, gist, ...(entry && { entry }), claims };
 }
 
@@ -144,7 +145,7 @@ export function withFreshElection(
   trouble: SummarySentence,
   election: ElectionSentence | undefined,
 ): SummarySentence {
-  const { kind, ongoing, split, at: now } = situation;
+  const { kind, ongoing, partition, at: now } = situation;
 
   // Leave the election out if the leader is in doubt, if there are many Raft groups, or if the
   // sentence says that both leaders took writes, which must be newer than the election.
@@ -153,9 +154,9 @@ export function withFreshElection(
   if (election === undefined || isOvertaken) return trouble;
 
   if (!isFresh(election, now)) {
-    // The election that a split has caused keeps its button for as long as the split lasts.
-    const isOfSplit = split !== undefined && election.at >= split.since;
-    return isOfSplit ? withElection(election, trouble, "later") : trouble;
+    // The election that a partition has caused keeps its button for as long as the partition lasts.
+    const isOfPartition = partition !== undefined && election.at >= partition.since;
+    return isOfPartition ? withElection(election, trouble, "later") : trouble;
   }
 
   // The election comes first only if no problem began after it. If nobody leads now, its winner has
@@ -165,9 +166,10 @@ export function withFreshElection(
   if (!isNewest) return withElection(election, trouble, "later");
 
   const whole = withElection(election, trouble, "first");
-  if (!trouble.claims?.split || !split?.working || !isLong(whole.lead, whole.rest)) return whole;
+  if (!trouble.claims?.partition || !partition?.working || !isLong(whole.lead, whole.rest))
+    return whole;
 
   // There is no room to name the sides, and the picture and the card show them anyway.
-  const rest = text.onlyCommitter(shortLabel(situation.cluster, split.working.uuid));
+  const rest = text.onlyCommitter(shortLabel(situation.cluster, partition.working.uuid));
   return withElection(election, { ...trouble, lead: text.hasSplit, rest }, "first");
 }

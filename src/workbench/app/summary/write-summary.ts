@@ -1,10 +1,10 @@
-/** What the summary tells of ordinary writes, and of those that leaders take during a split. */
+/** What the summary tells of ordinary writes, and of those that leaders take during a partition. */
 import type { Instant } from "../../../viewer/core/base/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
 import { requestsOf } from "../../../viewer/core/clients/index.ts";
 import type { Cluster } from "../../../viewer/core/cluster/index.ts";
 import { originTraits } from "../../../viewer/core/protocol/index.ts";
-import type { SplitLeaders } from "../../core/stream/splits/index.ts";
+import type { PartitionLeaders } from "../../core/stream/partitions/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import {
   type UncommittedWrite,
@@ -84,9 +84,9 @@ function tookInVain(taker: string, name: string): string {
  * Names the write that a leader without a majority has taken, and its rival once that is committed.
  * It is undefined while the rival is on its way, and for a demo.
  */
-export function describeSplitWrites(
+export function describePartitionWrites(
   { name, rival }: UncommittedWrite,
-  { minorityLeader, working }: SplitLeaders,
+  { minorityLeader, working }: PartitionLeaders,
   cluster: Cluster,
 ): string | undefined {
   if (minorityLeader === undefined || originTraits(cluster.origin).isDemo) return undefined;

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import { type Point, type Size, distance, instant } from "../../../viewer/core/base/index.ts";
 import type { ReplayStep } from "../history/tell/election-replay/index.ts";
-import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
+import type { Partition } from "../../../viewer/core/picture/overlays/index.ts";
 import { type Curve, pointOn } from "../../../viewer/core/picture/arrows/index.ts";
 import { createSceneComposer } from "../../../viewer/core/picture/scene/compose-scene.ts";
 import type { Scene } from "../../../viewer/core/picture/scene/scene.ts";
@@ -14,7 +14,7 @@ const PHONE = { width: 390, height: 352 };
 
 const namesOf = (count: number) => Array.from({ length: count }, (_, n) => `node-${n + 1}`);
 
-function splitOf(uuids: readonly string[], minority: number): Split {
+function splitOf(uuids: readonly string[], minority: number): Partition {
   const sides = [uuids.slice(0, minority), uuids.slice(minority)].map((members) => ({
     members,
     voters: members.length,
@@ -90,7 +90,7 @@ function election(count: number, candidate: string, size: Size, minority = 0, is
     explanation: "",
   };
 
-  const picture = fixture.at(2_000, { size, split, ...(isStep && { step }) });
+  const picture = fixture.at(2_000, { size, partition: split, ...(isStep && { step }) });
   return createSceneComposer(fixture.eventLog)(picture).scene;
 }
 

@@ -12,7 +12,7 @@ it("draws no split in slow motion where only one link was cut", { timeout: 60_00
   viewed.show(124_000);
   const { live } = viewed.page;
   const replay = writeReplayOf(live, { index: 51, term: 16 })!;
-  expect(cutsInSlowMotion({ replay, step: 0 }, live)).toEqual({ split: undefined, links: [] });
+  expect(cutsInSlowMotion({ replay, step: 0 }, live)).toEqual({ partition: undefined, links: [] });
 });
 
 it(

@@ -5,14 +5,14 @@ import {
   findUncommittedWrite,
 } from "../../../../src/workbench/app/slow-motion/index.ts";
 import type { Session } from "../../../../src/workbench/app/store/index.ts";
-import { toldSplitAt } from "../../../../src/workbench/app/store/replay-cuts.ts";
+import { toldPartitionAt } from "../../../../src/workbench/app/store/replay-cuts.ts";
 import { replicatedLogOf } from "../../../../src/workbench/app/store/replicated-log.ts";
 import { instant } from "../../../../src/viewer/core/base/index.ts";
 import {
   type EntryId,
   commitMs,
 } from "../../../../src/workbench/core/stream/replicated-log/index.ts";
-import { splitLeaders } from "../../../../src/workbench/core/stream/splits/index.ts";
+import { partitionLeaders } from "../../../../src/workbench/core/stream/partitions/index.ts";
 import type { WriteTruth } from "../../truth/judge-write-steps.ts";
 import { STEP_MS } from "../simulated-cluster.ts";
 import { WARM_UP_MS } from "../views/trace.ts";
@@ -43,8 +43,8 @@ export function writeClaims(session: Session, now: number): readonly WriteClaim[
     });
 
   const { cluster } = session.journal.observer;
-  const told = toldSplitAt(session, cluster, at);
-  const split = told && splitLeaders(told, cluster);
+  const told = toldPartitionAt(session, cluster, at);
+  const split = told && partitionLeaders(told, cluster);
   const { rival } = (split && findUncommittedWrite(session, at, split)) ?? {};
   if (rival?.isCommitted) {
     const leader = split?.working?.uuid;

@@ -65,7 +65,7 @@ function observedProblems(recording: RecordingHistory, { time }: AnswerClock): r
   const { cluster, messageCounts } = history.observer;
   const { incidents, absences } = history.read();
   findings.scan(end);
-  findings.detectors.splits.search(cluster, end);
+  findings.detectors.partitions.search(cluster, end);
   // Without any events, nothing would settle a doubt about two listed leaders.
   const settled = messageCounts.hasEvents ? incidents.filter(isSettled) : incidents;
   const past = {

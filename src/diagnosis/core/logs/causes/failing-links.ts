@@ -5,7 +5,7 @@ import { lastBy } from "../history/fact-index.ts";
 import { lostPeers, isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { HowDown, TimedSign, Period, FailedLink } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
-import { sidesOf } from "../../../../workbench/core/stream/splits/index.ts";
+import { sidesOf } from "../../../../workbench/core/stream/partitions/index.ts";
 import type { Sides } from "../../../../viewer/core/protocol/index.ts";
 
 /** A period in which a member was down, or was blamed for a failing link. */

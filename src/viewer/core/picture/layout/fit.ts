@@ -21,7 +21,7 @@ const LABEL = {
   corners: { width: 160, height: 76, share: 0.215 },
   stacked: { width: 176, height: 84, share: 0.28 },
 };
-/** The height kept free for a split's captions, above and below the nodes. */
+/** The height kept free for a partition's captions, above and below the nodes. */
 const CAPTIONS = { top: 56, bottom: 30 };
 /** How far a leader's ring or a candidate's corners extend, in node radii. */
 const REACH = 1.3;
@@ -33,10 +33,10 @@ const SHARE = 0.3;
  */
 const FOR_ARROWS = { share: 0.21, radius: 18 };
 /**
- * In a split, nodes shrink by this factor, since each side has only a part of the stage for its
+ * In a partition, nodes shrink by this factor, since each side has only a part of the stage for its
  * arrows.
  */
-export const IN_SPLIT = 0.82;
+export const IN_PARTITION = 0.82;
 const SMALLEST_RADIUS = 4;
 const MAX_DISTORTION = 1.5;
 const FLAT = 2;
@@ -45,7 +45,7 @@ const FEW = 7;
 const MARGIN = 10;
 /** A stage that is narrower than the usual one counts as wide from this shape and width on. */
 const WIDE = { ratio: 1.25, least: 600 };
-/** The share of a flat stage's height that a label may reserve in a split of many nodes. */
+/** The share of a flat stage's height that a label may reserve in a partition of many nodes. */
 const FLAT_LABEL_SHARE = 0.12;
 
 /**
@@ -118,7 +118,7 @@ function largestFit(shape: Shape, size: Size, naming: Naming): Fit {
   // Cap the vertical scale. Two nodes side by side have no height, so nothing else would limit it,
   // nor the width that follows from it.
   const highest = isRing ? size.height / closest : Infinity;
-  const share = shape.sideCount > 1 ? IN_SPLIT : nodes.length > 3 ? 1 : 1.1;
+  const share = shape.sideCount > 1 ? IN_PARTITION : nodes.length > 3 ? 1 : 1.1;
   for (let radius = Math.round(USUAL.radius * growth * share); ; radius--) {
     const spans = nodes.map((node, i) => spansOf(node, nameSides[i], naming, radius, shape, size));
     const across = spans.map(({ x }) => x);

@@ -1,6 +1,6 @@
 /** Computes the nodes' target positions, in pixels from the centre of the stage. */
 import { type Point, type Size, clamp, distance } from "../../base/index.ts";
-import { IN_SPLIT, fitShape } from "./fit.ts";
+import { IN_PARTITION, fitShape } from "./fit.ts";
 import { type Body, COLLISION, type Drag, type NamedBody, settle } from "./forces.ts";
 import type { Orbit, NodePlace } from "./bounds.ts";
 import { type CutLine, findRingCut, offsetAlong } from "./ring-cut.ts";
@@ -56,7 +56,7 @@ function planShape(
   keepsSize?: boolean,
 ): Plan {
   const { scale, shift, radius: usual, hasNamesBeside, nameSides } = fitShape(shape, size);
-  const radius = apart && !keepsSize ? Math.round(IN_SPLIT * usual) : usual;
+  const radius = apart && !keepsSize ? Math.round(IN_PARTITION * usual) : usual;
   const toPixels = ({ x, y }: Point) => ({ x: x * scale.x + shift.x, y: y * scale.y + shift.y });
   const toUnits = ({ x, y }: Point) => ({ x: (x - shift.x) / scale.x, y: (y - shift.y) / scale.y });
 

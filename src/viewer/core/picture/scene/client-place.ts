@@ -34,7 +34,7 @@ const GAP = 4;
 const CLEARANCES = [20, 12, 0];
 
 /**
- * Places a box in the graph. It covers no node or text, and stays on its member's side of a split.
+ * Places a box in the graph. It covers no node or text, and stays on its member's side of a partition.
  */
 export function placeClient(
   scene: Scene,
@@ -56,7 +56,7 @@ export function placeClient(
   const board = new Board({ ...scene, arrows: [] }, bounds, texts);
   const all = Array.from({ length: nodes.count }, (_, i) => i);
 
-  // Of the arrows that end at the line of a split, mostly the member's own come near its client.
+  // Of the arrows that end at the line of a partition, mostly the member's own come near its client.
   const links = all
     .flatMap((to) => all.slice(0, to).map((from) => ({ from, to })))
     .filter(

@@ -16,7 +16,7 @@ const TRAVEL_MS = 600;
 /** How long the client stays after its answer. */
 const STAY_MS = 10_000;
 const BACKGROUND_STAY_MS = 2_500;
-/** During a split, each side's leader may have a client. */
+/** During a partition, each side's leader may have a client. */
 const MOST_CLIENTS = 2;
 
 interface ClientInput extends ValueInput {

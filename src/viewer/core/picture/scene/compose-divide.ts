@@ -1,10 +1,10 @@
 /**
- * Composes the picture of a network split: the lines between its sides, a caption for each side,
+ * Composes the picture of a network partition: the lines between its sides, a caption for each side,
  * and one that describes the cut. The lines are vertical, unless the nodes have kept their ring.
  */
 import { type Instant, type Point, type Size, clamp } from "../../base/index.ts";
 import type { Cluster } from "../../cluster/index.ts";
-import { type Split, cutText } from "../overlays/index.ts";
+import { type Partition, cutText } from "../overlays/index.ts";
 import { type PlacedPlate, boxAround, pointOn } from "../arrows/index.ts";
 import { detailSizeOf, nameSizeFor, textWidth } from "../labels/index.ts";
 import { type Box, type Layout, offsetAlong } from "../layout/index.ts";
@@ -15,7 +15,7 @@ import type { Divide, Scene } from "./scene.ts";
 import { captionPlacer, cutThrough, middleOf } from "./slanted-cut.ts";
 
 interface DivideInput {
-  readonly split?: Split | undefined;
+  readonly partition?: Partition | undefined;
   readonly cluster: Cluster;
   readonly layout: Layout;
   readonly camera: Camera;
@@ -34,13 +34,13 @@ const MARGIN = 8;
 const LINE_HEIGHT = 1.25;
 
 /**
- * Returns the lines and captions of a split. Returns undefined if there is no split, or while nodes
+ * Returns the lines and captions of a partition. Returns undefined if there is no partition, or while nodes
  * are still gliding to their sides. Call it after `composeNodes`.
  */
 export function composeDivide(scene: Scene, picture: DivideInput): Divide | undefined {
-  const { split, layout, camera, size, at, cluster } = picture;
+  const { partition, layout, camera, size, at, cluster } = picture;
   const { cut: slanted, dividers } = layout;
-  if (split === undefined || (slanted === undefined && dividers.length === 0)) return undefined;
+  if (partition === undefined || (slanted === undefined && dividers.length === 0)) return undefined;
 
   const normal = slanted?.normal ?? { x: 1, y: 0 };
   const lines = (slanted ? [slanted.offset] : dividers).map((offset) => {
@@ -52,7 +52,7 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
   const centreOf = (i: number): Point => ({ x: scene.nodes.x[i] ?? 0, y: scene.nodes.y[i] ?? 0 });
   const columnOf = layout.uuids.map((_, i) => columnAt(centreOf(i)));
   const sideOf = layout.uuids.map((uuid) =>
-    split.sides.find((side) => side.members.includes(uuid)),
+    partition.sides.find((side) => side.members.includes(uuid)),
   );
 
   // On a ring, the members that are on no side stand among the others.
@@ -79,7 +79,7 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
     const texts: readonly TextLine[] = side
       ? [
           [
-            `${side.voters} of ${split.voters}`,
+            `${side.voters} of ${partition.voters}`,
             { size: large, weight: 700, color: isMinority ? alarm : ink },
           ],
           [side.share ?? "seen", { size: small, color: isMinority ? alarm : muted }],
@@ -106,9 +106,9 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
     return caption(texts, { x, y: MARGIN }, anchor, Math.max(2 * small, right - left - MARGIN));
   });
 
-  const cuts = lines.slice(0, split.sides.length - 1);
+  const cuts = lines.slice(0, partition.sides.length - 1);
   const hasAge = picture.step === undefined && !scene.greyed && picture.isLastKnown !== true;
-  const text = cutText(split, hasAge ? at : undefined);
+  const text = cutText(partition, hasAge ? at : undefined);
   const half = textWidth(text, small, true) / 2;
   const middle = clamp(((cuts[0] ?? 0) + (cuts.at(-1) ?? 0)) / 2, half, size.width - half);
   const bottom = size.height - MARGIN - small * LINE_HEIGHT;
@@ -120,14 +120,16 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
   const captions = [...heads, place ? movedTo(below, place(widest, lower)) : below];
 
   return {
-    since: split.since,
+    since: partition.since,
     captions,
     curves: through
       ? [through]
       : lines.map((x) => ({ x, y: 0, spanX: 0, spanY: bottom, bow: 0, isLoop: false })),
     boxes: [...captions.map(({ box }) => box), ...(through ? [] : wallsAt(lines, size))],
     nextAt:
-      text === cutText(split, undefined) ? Infinity : at + 1_000 - ((at - split.since) % 1_000),
+      text === cutText(partition, undefined)
+        ? Infinity
+        : at + 1_000 - ((at - partition.since) % 1_000),
     isOnASide: (node) => sideOf[node] !== undefined,
     lineBetween(from, to) {
       if (!sideOf[from] || !sideOf[to] || sideOf[from] === sideOf[to]) return undefined;

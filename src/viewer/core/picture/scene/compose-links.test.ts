@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
-import type { Split } from "../overlays/index.ts";
+import type { Partition } from "../overlays/index.ts";
 import { restingLinks, springsOf } from "./compose-links.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import type { Scene } from "./scene.ts";
@@ -39,7 +39,9 @@ it("a node that only an event names is not known to be a member", () => {
 it("no link crosses a split, or joins the nodes whose side is unknown", () => {
   const { compose, at } = clusterOf("abcdef");
   const sides = [{ members: ["a", "c"] }, { members: ["b", "d"] }];
-  expect(drawn(compose(at(10, { split: { sides } as unknown as Split })).scene)).toBe("ac bd");
+  expect(drawn(compose(at(10, { partition: { sides } as unknown as Partition })).scene)).toBe(
+    "ac bd",
+  );
 });
 
 it.each([

@@ -33,7 +33,7 @@ export function composeStep(
   scene.packetsPerSymbol = 1;
   scene.crosses = [];
 
-  // In a split, leave out lost messages to a member that is on neither side. Their arrows would
+  // In a partition, leave out lost messages to a member that is on neither side. Their arrows would
   // seem to get across the cut.
   const shown = stepArrows(step, places).filter(
     ({ state, to }) => state !== "lost" || scene.divide?.isOnASide(to) !== false,

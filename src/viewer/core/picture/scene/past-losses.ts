@@ -1,12 +1,12 @@
 /** Tells the losses of a crash or a cut that has ended from all others. They get no cross. */
 import { type Cluster, isLinkCut } from "../../cluster/index.ts";
-import type { Split } from "../overlays/index.ts";
+import type { Partition } from "../overlays/index.ts";
 import type { IsLossOver, RecentTraffic } from "../arrows/index.ts";
 
 export interface LossInput {
   readonly cluster: Cluster;
-  readonly split?: Split | undefined;
-  /** Whether a split or a cut link lay between two members at an earlier instant. */
+  readonly partition?: Partition | undefined;
+  /** Whether a partition or a cut link lay between two members at an earlier instant. */
   readonly wasCut?: ((from: string, to: string, at: number) => boolean) | undefined;
 }
 
@@ -17,7 +17,7 @@ export function areApart(sides: readonly (readonly string[])[], a: string, b: st
 
 /** Returns the test for the instant in view. A loss without a known cause is never over. */
 export function pastLosses(traffic: RecentTraffic, input: LossInput): IsLossOver {
-  const { cluster, split, wasCut } = input;
+  const { cluster, partition, wasCut } = input;
   const { uuids } = traffic.eventLog;
   const { source, target } = traffic.eventLog.traffic.edges;
 
@@ -25,7 +25,7 @@ export function pastLosses(traffic: RecentTraffic, input: LossInput): IsLossOver
     const receiver = target[edge] ?? 0;
     const from = uuids.textOf(source[edge] ?? 0);
     const to = uuids.textOf(receiver);
-    const sides = split?.sides.map(({ members }) => members) ?? [];
+    const sides = partition?.sides.map(({ members }) => members) ?? [];
     const isCut = isLinkCut(cluster, from, to) || areApart(sides, from, to);
     if (isCut || cluster.nodes.get(to)?.isInactive === true) return false;
 

@@ -18,7 +18,7 @@ type OnTop = Pick<
   | "votes"
   | "timers"
   | "problems"
-  | "split"
+  | "partition"
   | "cutLinks"
   | "wasCut"
   | "step"
@@ -33,7 +33,10 @@ export interface Shown extends Partial<OnTop> {
   readonly placedAs?: Cluster | undefined;
 }
 
-/** Gives the layout its nodes, and the sides of a split. */
-export function layOut(layout: Layout, { cluster, placedAs = cluster, split, step }: Shown): void {
-  layout.sync(placedAs, split?.sides, step?.keepsSize);
+/** Gives the layout its nodes, and the sides of a partition. */
+export function layOut(
+  layout: Layout,
+  { cluster, placedAs = cluster, partition, step }: Shown,
+): void {
+  layout.sync(placedAs, partition?.sides, step?.keepsSize);
 }

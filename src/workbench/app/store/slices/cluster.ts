@@ -5,7 +5,7 @@
  */
 import type { Duration, Instant } from "../../../../viewer/core/base/index.ts";
 import type { DrawnMoment } from "../../../../viewer/core/picture/order/index.ts";
-import type { Split } from "../../../../viewer/core/picture/overlays/index.ts";
+import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "../../../../viewer/core/cluster/index.ts";
 import { NO_COUNTS, type ProtocolCounts } from "../../../core/stream/observer/index.ts";
 import type { SourceStatus } from "../../../../viewer/app/socket/index.ts";
@@ -52,15 +52,15 @@ export interface ObservedState extends Observation, Tables, Staleness {
    * when to look again: `drawnState` has the moment's cluster.
    */
   readonly drawn: DrawnMoment | undefined;
-  /** The split that the graph has last drawn. It too only tells React when to look again. */
-  readonly drawnSplit: Split | undefined;
+  /** The partition that the graph has last drawn. It too only tells React when to look again. */
+  readonly drawnPartition: Partition | undefined;
 }
 
 export interface ObservedActions {
   /** Stores the newest cluster and connection, and the tables too if they are due for an update. */
   publishObservation: (observation: Observation & Partial<Tables>) => void;
   publishCounts: (counts: ProtocolCounts) => void;
-  publishDrawn: (drawn: DrawnMoment | undefined, drawnSplit?: Split) => void;
+  publishDrawn: (drawn: DrawnMoment | undefined, drawnPartition?: Partition) => void;
   setStaleness: (staleness: Staleness) => void;
 }
 
@@ -78,15 +78,16 @@ export const CLUSTER_RESET: ObservedState = {
   greyed: false,
   isLastKnown: false,
   drawn: undefined,
-  drawnSplit: undefined,
+  drawnPartition: undefined,
 };
 
 export const createClusterSlice: Slice<ObservedState & ObservedActions> = (set, get) => ({
   ...CLUSTER_RESET,
   publishObservation: (observation) => set(observation),
   publishCounts: (counts) => set({ counts }),
-  publishDrawn(drawn, drawnSplit) {
-    if (drawn !== get().drawn || drawnSplit !== get().drawnSplit) set({ drawn, drawnSplit });
+  publishDrawn(drawn, drawnPartition) {
+    if (drawn !== get().drawn || drawnPartition !== get().drawnPartition)
+      set({ drawn, drawnPartition });
   },
   setStaleness({ greyed, isLastKnown }) {
     if (greyed !== get().greyed || isLastKnown !== get().isLastKnown) set({ greyed, isLastKnown });

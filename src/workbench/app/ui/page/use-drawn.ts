@@ -9,9 +9,9 @@ import { useSampled } from "./use-sampled.ts";
 let last: readonly unknown[] = [];
 
 /** A value that is new whenever the graph's moment, split or cluster is. */
-function occasionOf({ drawn, time, tableCluster, drawnSplit }: AppState): unknown {
+function occasionOf({ drawn, time, tableCluster, drawnPartition }: AppState): unknown {
   const moment = drawn ?? time ?? tableCluster;
-  if (last[0] !== moment || last[1] !== drawnSplit) last = [moment, drawnSplit];
+  if (last[0] !== moment || last[1] !== drawnPartition) last = [moment, drawnPartition];
   return last;
 }
 

@@ -294,10 +294,10 @@ function unconfirmedText(state: AppState, now: Instant): string {
 
 function chooseFacts(health: DescribedHealth, isAtRisk: boolean): readonly string[] {
   const { situation, outlook, voters, tolerance, figures } = health;
-  const { kind, trouble, committer, view, split } = situation;
+  const { kind, trouble, committer, view, partition } = situation;
 
   // With two leaders, the number of voters that are up matters little.
-  if (committer && (split || kind === "rival-leaders")) {
+  if (committer && (partition || kind === "rival-leaders")) {
     return [text.onlyCommitter(nameOf(committer))];
   }
 

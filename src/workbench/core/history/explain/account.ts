@@ -20,7 +20,7 @@ import { type Election, electionsOf, type ElectionSources } from "./elections.ts
 import { type Episode, episodesOf } from "./episode.ts";
 import { withReported } from "./reported-incidents.ts";
 import { RULES, type Rules } from "./rules/table.ts";
-import { isSplit } from "./subjects.ts";
+import { isPartition } from "./subjects.ts";
 
 export interface AccountSources extends ElectionSources {
   /** What has ended before this instant is forgotten. */
@@ -69,13 +69,13 @@ export function accountOf(evidence: AccountSources, rules: Rules = RULES): Accou
     ...evidence.snapshots.map(bounded),
   ].filter(isKept);
 
-  const splits = [...seen, ...others].filter(isSplit);
-  const faults = includesPeerReports ? [...splits, ...absences] : [];
+  const partitions = [...seen, ...others].filter(isPartition);
+  const faults = includesPeerReports ? [...partitions, ...absences] : [];
   const dated = seen.map((incident) =>
     rules.byFaults.reduce((each, rule) => rule(each, faults), incident),
   );
 
-  const { elections, incidents } = electionsOf(dated, splits, evidence, rules);
+  const { elections, incidents } = electionsOf(dated, partitions, evidence, rules);
   const wins = isLogs
     ? []
     : elections.flatMap(({ incident }) => (incident.type === "win" ? incident : []));

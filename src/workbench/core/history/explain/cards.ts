@@ -3,7 +3,7 @@ import { type Incident, isProblem, worstProblem } from "../detect/incidents/inde
 import type { Account } from "./account.ts";
 import { type Episode, episodeOf, oldestFirst } from "./episode.ts";
 import { mergeGaps } from "./repeated-gaps.ts";
-import { isOutageIncident, meet, isAbout, isFinding, isSplit } from "./subjects.ts";
+import { isOutageIncident, meet, isAbout, isFinding, isPartition } from "./subjects.ts";
 
 export function cardsOf(account: Account): readonly Episode[] {
   const { incidents } = account;
@@ -49,7 +49,7 @@ export function cardsOf(account: Account): readonly Episode[] {
 
 /** A silent leader doesn't answer its successor, and the card of its loss says so already. */
 function isToldSilence(problem: Incident, episodes: readonly Episode[]): boolean {
-  if (!isFinding(problem, "unreachable") || isSplit(problem)) return false;
+  if (!isFinding(problem, "unreachable") || isPartition(problem)) return false;
 
   const { cause, elections = [] } =
     episodes.findLast(({ incidents }) => incidents.includes(problem)) ?? {};

@@ -10,7 +10,7 @@ import {
   isFault,
   isFinding,
   isOutageIncident,
-  isSplit,
+  isPartition,
   leaderLossOf,
 } from "./subjects.ts";
 import { type LossEvidence, observedLoss } from "./rules/lost-leader.ts";
@@ -48,7 +48,7 @@ function newestFitting(
 
 function rulesFor(incident: Incident, rules: Rules): readonly CauseRule[] {
   const { type } = incident;
-  if (isSplit(incident)) return rules.split;
+  if (isPartition(incident)) return rules.partition;
 
   if (isCrash(incident) || (type === "absence" && incident.how === "frozen")) {
     return rules.crashOrFreeze;
@@ -89,7 +89,7 @@ export function explainedLoss(
  * `others` includes them.
  */
 export function withoutDuplicateFindings(
-  splits: readonly StreamFinding[],
+  foundPartitions: readonly StreamFinding[],
   others: readonly StreamFinding[],
   losses: readonly StreamFinding[],
   rules: Rules = RULES,
@@ -99,9 +99,9 @@ export function withoutDuplicateFindings(
     ({ members }) => members[0],
   );
 
-  const evidence = { splits, losses, lossesOf };
+  const evidence = { foundPartitions, losses, lossesOf };
   const merged = rules.sameFault.reduce<Faults>((faults, rule) => rule(faults, evidence), {
-    partitions: splits,
+    partitions: foundPartitions,
     others,
   });
 

@@ -28,7 +28,7 @@ import { explainedLoss } from "./causes.ts";
 import type { Rules } from "./rules/table.ts";
 import {
   type ElectionIncident,
-  type SplitSubject,
+  type PartitionSubject,
   VOTING_MS,
   countBefore,
   isFinding,
@@ -60,7 +60,7 @@ export interface Election {
   /** How the leader before it was lost. */
   readonly lost: LeaderLoss | undefined;
   /** The partitions during it. */
-  readonly splits: readonly SplitSubject[];
+  readonly partitions: readonly PartitionSubject[];
   /** Who voted for the winner, if the source says that beside its messages. */
   readonly voters: readonly string[] | undefined;
 }
@@ -79,11 +79,11 @@ type Outcome = Pick<Election, "incident" | "to" | "winner" | "leadership">;
 
 /**
  * Lists the elections, the oldest first. It also returns the incidents, with the causes that
- * the rules have added. Incidents and splits must be sorted by their beginnings.
+ * the rules have added. Incidents and partitions must be sorted by their beginnings.
  */
 export function electionsOf(
   observed: readonly Incident[],
-  splits: readonly SplitSubject[],
+  partitions: readonly PartitionSubject[],
   evidence: ElectionSources,
   rules: Rules,
 ): { readonly elections: readonly Election[]; readonly incidents: readonly Incident[] } {
@@ -113,7 +113,7 @@ export function electionsOf(
     if (seen.type !== "leaderless") return seen;
     const before = leadershipBefore(seen.begin, leaderships);
     if (before === undefined) return seen;
-    const known = { before, splits, lacks, shortages, hasMergedViews };
+    const known = { before, partitions, lacks, shortages, hasMergedViews };
     return withLoss(seen, explainedLoss(seen, known, rules.lossWithoutElection));
   };
 
@@ -124,12 +124,12 @@ export function electionsOf(
     const { to, leadership, incident: seen } = outcome;
     const before = leadershipBefore(seen.begin, leaderships);
 
-    const during = splits.slice(
-      Math.max(0, countBefore(splits, before?.begin ?? 0) - 1),
-      countBefore(splits, (to ?? Infinity) + REACTION_MS),
+    const during = partitions.slice(
+      Math.max(0, countBefore(partitions, before?.begin ?? 0) - 1),
+      countBefore(partitions, (to ?? Infinity) + REACTION_MS),
     );
 
-    const known = before && { before, splits: during, lacks, shortages, hasMergedViews };
+    const known = before && { before, partitions: during, lacks, shortages, hasMergedViews };
     const lost = known ? explainedLoss(seen, known, rules.lossBeforeElection) : leaderLossOf(seen);
     const after = endBefore(all, index, lost?.at);
     const incident = withLoss(seen, lost, all[index - 1]?.to);
@@ -146,7 +146,7 @@ export function electionsOf(
       from,
       shownAt,
       after,
-      splits: during,
+      partitions: during,
       voters: voters.get(`${leadership?.term} ${leadership?.uuid}`),
     };
   });

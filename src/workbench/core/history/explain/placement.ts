@@ -8,7 +8,7 @@
  */
 import { STAGGER_MS, REACTION_MS } from "../../../../viewer/core/protocol/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
-import { isFault, isOutageIncident, isReported, isSplit } from "./subjects.ts";
+import { isFault, isOutageIncident, isReported, isPartition } from "./subjects.ts";
 
 /** How long after its end a fault can explain anything, such as the snapshot for a member. */
 export const FAULT_EXPLAINS_MS = 30_000;
@@ -16,7 +16,7 @@ export const FAULT_EXPLAINS_MS = 30_000;
 /** How long before its beginning each sort of incident is placed. Each can explain those below. */
 const HEAD_START_MS = {
   reportedProblem: FAULT_EXPLAINS_MS,
-  split: 2 * REACTION_MS,
+  partition: 2 * REACTION_MS,
   memberEvent: REACTION_MS + 2 * STAGGER_MS,
   absence: REACTION_MS + STAGGER_MS,
   otherFault: REACTION_MS,
@@ -31,7 +31,7 @@ export function placeOf(incident: Incident): number {
 }
 
 function headStartOf(incident: Incident): number {
-  if (isSplit(incident)) return HEAD_START_MS.split;
+  if (isPartition(incident)) return HEAD_START_MS.partition;
   if (incident.type === "member-event") return HEAD_START_MS.memberEvent;
   if (incident.type === "absence") return HEAD_START_MS.absence;
   if (isFault(incident)) return HEAD_START_MS.otherFault;

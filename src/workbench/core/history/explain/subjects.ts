@@ -35,9 +35,9 @@ export function isReported(incident: Incident): boolean {
   return isProblem(incident) && !incident.problem.isObserved;
 }
 
-export type SplitSubject = ProblemIncident & { readonly problem: { readonly sides: Sides } };
+export type PartitionSubject = ProblemIncident & { readonly problem: { readonly sides: Sides } };
 
-export function isSplit(incident: Incident): incident is SplitSubject {
+export function isPartition(incident: Incident): incident is PartitionSubject {
   return isFinding(incident) && incident.problem.sides !== undefined;
 }
 
@@ -62,7 +62,10 @@ export function isOutageIncident(incident: Incident): boolean {
 }
 
 /** Whether the member is known to be on a side without a majority. */
-export function isInMinority({ problem: { sides, effect } }: SplitSubject, uuid: string): boolean {
+export function isInMinority(
+  { problem: { sides, effect } }: PartitionSubject,
+  uuid: string,
+): boolean {
   const side = sides.find((each) => each.includes(uuid));
   return effect === "no-vote" && side !== undefined && 2 * side.length <= sides.flat().length;
 }
@@ -70,7 +73,9 @@ export function isInMinority({ problem: { sides, effect } }: SplitSubject, uuid:
 export function isAbout(incident: Incident, uuid: string | undefined): boolean {
   if (uuid === undefined) return false;
   if (!isProblem(incident)) return subjectOf(incident) === uuid;
-  return subjectsOf(incident).includes(uuid) || (isSplit(incident) && isInMinority(incident, uuid));
+  return (
+    subjectsOf(incident).includes(uuid) || (isPartition(incident) && isInMinority(incident, uuid))
+  );
 }
 
 export function subjectsOf(incident: Incident): readonly string[] {

@@ -13,14 +13,14 @@ import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
 import { type MessageTime, elapsed } from "../../stream/failure-detector/index.ts";
 import type { Observer } from "../../stream/observer/index.ts";
 import { type Message, originTraits } from "../../../../viewer/core/protocol/index.ts";
-import { SPLIT_NODES_LIMIT } from "../../stream/splits/index.ts";
+import { PARTITION_NODES_LIMIT } from "../../stream/partitions/index.ts";
 import type { Detector } from "../detect/findings/findings.ts";
 import { Quota } from "../detect/findings/quota.ts";
 import { Replication } from "../detect/findings/replication.ts";
 import { ReportedCuts } from "../detect/findings/reported-cuts.ts";
 import { joinedAcrossGaps } from "../detect/findings/resumed-findings.ts";
 import { Snapshots } from "../detect/findings/snapshots.ts";
-import { Splits } from "../detect/findings/splits.ts";
+import { PartitionDetector } from "../detect/findings/partitions.ts";
 import { Successions } from "../detect/findings/successions.ts";
 import {
   CutLinks,
@@ -34,7 +34,7 @@ import { churnExcuses, withoutDuplicateFindings } from "../explain/index.ts";
 /** The one list of detectors. A new one needs a line here, and nothing else in this file. */
 function createDetectors(observer: Observer, eventLog: EventLog) {
   const replication = new Replication(observer);
-  const splits = new Splits(observer, eventLog);
+  const partitions = new PartitionDetector(observer, eventLog);
   const reportedCuts = new ReportedCuts();
 
   return {
@@ -43,11 +43,11 @@ function createDetectors(observer: Observer, eventLog: EventLog) {
     cutLinks: new CutLinks(),
     losingLinks: new LosingLinks(),
     minorityViews: new MinorityViews(),
-    splits,
+    partitions,
     reportedCuts,
     snapshots: new Snapshots(),
     quota: new Quota(),
-    churn: new Successions(churnExcuses(), [replication, splits, reportedCuts]),
+    churn: new Successions(churnExcuses(), [replication, partitions, reportedCuts]),
   } as const satisfies Record<string, Detector>;
 }
 
@@ -153,7 +153,7 @@ export class StreamFindings {
     if (known.nodes.size <= FEW_NODES) {
       this.#nextScanAt = at;
     } else {
-      this.#scanNowIfOpen(at, SPLIT_NODES_LIMIT);
+      this.#scanNowIfOpen(at, PARTITION_NODES_LIMIT);
     }
   }
 
@@ -194,7 +194,7 @@ export class StreamFindings {
 
     const since = this.#lastMessage?.at ?? at;
     for (const detector of this.#all) detector.forget?.(since, at);
-    if (isBehind) this.detectors.splits.cutOff(since);
+    if (isBehind) this.detectors.partitions.cutOff(since);
   }
 
   /** What was found between these instants is dated late, because the reader was behind. */
@@ -213,17 +213,17 @@ export class StreamFindings {
 
   /** Collects these detectors' findings, joins those that a gap cut, and drops duplicates. */
   #gather(absences: readonly StreamFinding[], from: readonly Detector[]): readonly StreamFinding[] {
-    const { splits, unreachable } = this.detectors;
-    const found = from.flatMap((detector) => (detector === splits ? [] : detector.findings));
+    const { partitions, unreachable } = this.detectors;
+    const found = from.flatMap((detector) => (detector === partitions ? [] : detector.findings));
 
     // A finding with `sides` is about a partition, and any other about single members or links.
-    const partitions = [...splits.findings, ...found.filter(({ sides }) => sides)];
+    const withSides = [...partitions.findings, ...found.filter(({ sides }) => sides)];
     const ofMembers = found.filter(({ sides }) => !sides);
     const others = [...absences, ...joinedAcrossGaps(ofMembers, this.#gaps)];
 
     // A source that lists its cuts dates them too, so no earlier silence does.
     const losses = this.#observer.known.cuts ? [] : unreachable.findings;
-    return withoutDuplicateFindings(partitions, others, losses).map((finding) =>
+    return withoutDuplicateFindings(withSides, others, losses).map((finding) =>
       this.#silences.findingWithBounds(finding),
     );
   }

@@ -38,7 +38,7 @@ import { failedElectionCounter } from "../detect/findings/failed-elections.ts";
 import { FINDING_DEFAULTS } from "../detect/findings/findings.ts";
 import { withoutDuplicateProblems } from "../explain/index.ts";
 import type { StreamFindings } from "./stream-findings.ts";
-import { findCommitter } from "../../stream/splits/index.ts";
+import { findCommitter } from "../../stream/partitions/index.ts";
 
 /** The systems that a bridge can name as its `origin.kind`. */
 const PROGRAMS = ["etcd", "nats", "rabbitmq"] as const;

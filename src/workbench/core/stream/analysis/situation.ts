@@ -33,8 +33,8 @@ import {
   type ReportedProblem,
   followsLeader,
 } from "../../../../viewer/core/protocol/index.ts";
-import { type SplitLeaders, splitAmong, splitLeaders } from "../splits/index.ts";
-import type { Split } from "../../../../viewer/core/picture/overlays/index.ts";
+import { type PartitionLeaders, partitionAmong, partitionLeaders } from "../partitions/index.ts";
+import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
 import { type Cause, fateOfLeader, causesOf, rivalryOf } from "./causes.ts";
 import { type WatchedTime, doubtOfRivals } from "./listed-rivals.ts";
 import { mainProblemOf } from "./main-problem.ts";
@@ -68,7 +68,7 @@ interface Circumstances {
   readonly ongoing?: readonly ReportedProblem[] | undefined;
   readonly doubt?: MissingEvidence | undefined;
   /** The sides that the messages show, perhaps before a problem says so. */
-  readonly split?: Split | undefined;
+  readonly partition?: Partition | undefined;
   /** Without it, two listed leaders are believed at once. */
   readonly watched?: WatchedTime | undefined;
   /** Called only during an outage. Without it, an outage is timed from the members' roles. */
@@ -85,7 +85,7 @@ interface Facts extends ClusterHealth, Members, Pick<Assessment, "claimants" | "
   readonly mainProblem: Problem | undefined;
   /** The node that reports to us, if it reaches no majority. */
   readonly confinedViewer: ClusterNode | undefined;
-  readonly split: (Split & SplitLeaders) | undefined;
+  readonly partition: (Partition & PartitionLeaders) | undefined;
   /** The voters that work are on several sides, so their number says nothing of a majority. */
   readonly areVotersApart: boolean;
   /** Those that still claim to lead beside the one leader, and can't commit. */
@@ -220,15 +220,15 @@ export function isHearsay({ view, leaders }: ClusterHealth): boolean {
 function gatherFacts(
   cluster: Cluster,
   { claimants, majority }: Assessment,
-  { at = START, ongoing = [], doubt, split: found }: Circumstances,
+  { at = START, ongoing = [], doubt, partition: found }: Circumstances,
 ): Facts {
   const health = assessHealth(cluster, ongoing, doubt);
   const { leaders, working } = health;
-  const split = found && { ...found, ...splitLeaders(found, cluster) };
-  const sides = (found ?? splitAmong(ongoing, cluster))?.sides ?? [];
+  const partition = found && { ...found, ...partitionLeaders(found, cluster) };
+  const sides = (found ?? partitionAmong(ongoing, cluster))?.sides ?? [];
   const areVotersApart = exceedsLargestSide(working, sides, cluster);
 
-  const state = split && health.state === "healthy" ? "degraded" : health.state;
+  const state = partition && health.state === "healthy" ? "degraded" : health.state;
   const deposed = state === "degraded" ? claimants.filter((node) => !leaders.includes(node)) : [];
 
   return {
@@ -244,10 +244,10 @@ function gatherFacts(
     causes: causesOf(state, cluster, ongoing),
     mainProblem: mainProblemOf(state, cluster, ongoing),
     confinedViewer: confinedViewerOf(cluster, majority),
-    split,
+    partition,
     areVotersApart,
     deposed,
-    committer: split?.minorityLeader ? split.working : deposed[0] && leaders[0],
+    committer: partition?.minorityLeader ? partition.working : deposed[0] && leaders[0],
   };
 }
 
@@ -255,7 +255,11 @@ function gatherFacts(
  * Whether more voters work than can be on the largest side, so that some are on other sides. With 5
  * voters, and 2 of them on the smaller side, that is so if 4 or 5 work.
  */
-function exceedsLargestSide(working: number, sides: Split["sides"], { counts }: Cluster): boolean {
+function exceedsLargestSide(
+  working: number,
+  sides: Partition["sides"],
+  { counts }: Cluster,
+): boolean {
   const [, ...smaller] = sides.map(({ voters }) => voters).toSorted((a, b) => b - a);
   const apart = smaller.reduce((sum, voters) => sum + voters, 0);
   return apart > 0 && working > counts.voters - apart;
@@ -365,9 +369,9 @@ function concludeNoMajority(
   return { ...lost, outlook: minority?.mayBeCutOff === false ? "too-few" : "may-be-cut-off" };
 }
 
-function levelWithLeader({ majority, split }: Facts, isAtRisk: boolean): Conclusion["level"] {
+function levelWithLeader({ majority, partition }: Facts, isAtRisk: boolean): Conclusion["level"] {
   if (majority === "unknown") return "unknown";
-  return isAtRisk || split !== undefined ? "warning" : "good";
+  return isAtRisk || partition !== undefined ? "warning" : "good";
 }
 
 /** No leader is confirmed, but neither is it proved that there is none. */

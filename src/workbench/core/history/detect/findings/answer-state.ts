@@ -11,7 +11,7 @@ import {
   elapsed,
 } from "../../../stream/failure-detector/index.ts";
 import { originTraits, REACTION_MS } from "../../../../../viewer/core/protocol/index.ts";
-import { isOutOfReach } from "../../../stream/splits/index.ts";
+import { isOutOfReach } from "../../../stream/partitions/index.ts";
 import {
   type Judgement,
   type ReplicationFinding,

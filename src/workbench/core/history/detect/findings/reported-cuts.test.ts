@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { instant } from "../../../../../viewer/core/base/index.ts";
 import { type Cluster, EMPTY_CLUSTER, reduce } from "../../../../../viewer/core/cluster/index.ts";
 import type { NodeReport } from "../../../../../viewer/core/protocol/index.ts";
-import { cutNetworkOf } from "../../../stream/splits/index.ts";
+import { cutNetworkOf } from "../../../stream/partitions/index.ts";
 import { ReportedCuts } from "./reported-cuts.ts";
 
 const AT = instant(0);

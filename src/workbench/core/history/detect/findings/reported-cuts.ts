@@ -12,11 +12,16 @@ import {
   isLinkCut,
 } from "../../../../../viewer/core/cluster/index.ts";
 import { type Sides, REVISION_MS } from "../../../../../viewer/core/protocol/index.ts";
-import { canSplit, commitText, cutNetworkOf, reportedSplit } from "../../../stream/splits/index.ts";
+import {
+  canBePartitioned,
+  commitText,
+  cutNetworkOf,
+  reportedPartition,
+} from "../../../stream/partitions/index.ts";
 import { type Detector, FINDING_DEFAULTS, Findings, type Moment } from "./findings.ts";
 import { linkKey } from "./unreachable.ts";
 
-const SPLIT = "split";
+const PARTITION = "split";
 
 type Cut = StreamFinding<"unreachable">;
 
@@ -43,18 +48,18 @@ export class ReportedCuts extends Findings<"unreachable"> implements Detector {
     this.#scannedAt = at;
     if (!cuts?.length && !this.hasOpen) return;
 
-    const found = canSplit(cluster) ? this.#findingsOf(cluster) : new Map<string, Cut>();
+    const found = canBePartitioned(cluster) ? this.#findingsOf(cluster) : new Map<string, Cut>();
     for (const [key, open] of this.open) {
       const next = found.get(key);
       const isCutAnew = (next?.from ?? 0) > (blindSince ?? Infinity);
-      if (next && !isCutAnew && isSameSplit(open.sides, next.sides)) {
+      if (next && !isCutAnew && isSamePartition(open.sides, next.sides)) {
         this.put(key, { ...open, remark: next.remark });
         continue;
       }
 
       // Links are cut one by one, so what lasted only a moment was a part of one action.
       if (at - open.from < REVISION_MS) this.retract(key);
-      // A cut has not healed if it is now a part of a split, or if one of its ends has left.
+      // A cut has not healed if it is now a part of a partition, or if one of its ends has left.
       const ends = open.sides ?? [open.members, open.others ?? []];
 
       const mayLast =
@@ -83,13 +88,13 @@ export class ReportedCuts extends Findings<"unreachable"> implements Detector {
   #begin(key: string, cut: Cut): void {
     const index = this.ended.findLastIndex(({ sides }) => sides !== undefined);
     const { until = 0, from = 0, began, sides } = this.ended[index] ?? {};
-    if (cut.sides && this.#scannedAt - until < REVISION_MS && isSameSplit(sides, cut.sides)) {
+    if (cut.sides && this.#scannedAt - until < REVISION_MS && isSamePartition(sides, cut.sides)) {
       this.ended.splice(index, 1);
       this.put(key, { ...cut, from, began });
       return;
     }
 
-    // What is left of a split is told from that split's end on.
+    // What is left of a partition is told from that partition's end on.
     const isOlder = cut.from < until - REVISION_MS;
     const bound = isOlder && { began: changeBy(until) };
     this.put(key, { ...cut, from: Math.max(cut.from, until), ...bound });
@@ -106,10 +111,10 @@ function findingsOf(cluster: KnownNodes): ReadonlyMap<string, Cut> {
     const sides = unsorted
       .map((side) => listed.filter((uuid) => side.includes(uuid)))
       .toSorted((a, b) => a.length - b.length || Number(a.some(leads)) - Number(b.some(leads)));
-    const split = reportedSplit(cluster);
-    const remark = (split && commitText(split, cluster)) || undefined;
+    const partition = reportedPartition(cluster);
+    const remark = (partition && commitText(partition, cluster)) || undefined;
     const members = sides.slice(0, -1).flat();
-    found.set(SPLIT, { ...findingSince(last), effect: "no-vote", sides, members, remark });
+    found.set(PARTITION, { ...findingSince(last), effect: "no-vote", sides, members, remark });
   }
 
   for (const cut of single) {
@@ -127,6 +132,6 @@ function findingSince({ at, beganUnseen }: KnownCut): Omit<Cut, "members"> {
   return { ...FINDING_DEFAULTS, kind: "unreachable", from: at, began: changeBy(at, !beganUnseen) };
 }
 
-function isSameSplit(a: Sides = [], b: Sides = []): boolean {
+function isSamePartition(a: Sides = [], b: Sides = []): boolean {
   return a.length === b.length && !separatesMore(a, b) && !separatesMore(b, a);
 }

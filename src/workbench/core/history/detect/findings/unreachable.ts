@@ -1,4 +1,4 @@
-/** Finds the members that are out of reach and the links that are cut. `splits.ts` finds partitions. */
+/** Finds the members that are out of reach and the links that are cut. `partitions.ts` finds whole groups. */
 import { changeBetween, changeBy } from "../../../problems/index.ts";
 import {
   type ClusterChange,
@@ -10,7 +10,7 @@ import {
   seesOnlyMinority,
 } from "../../../../../viewer/core/cluster/index.ts";
 import type { Instant } from "../../../../../viewer/core/base/index.ts";
-import { SPLIT_NODES_LIMIT, areOnOtherSides } from "../../../stream/splits/index.ts";
+import { PARTITION_NODES_LIMIT, areOnOtherSides } from "../../../stream/partitions/index.ts";
 import {
   type EventMessage,
   STAGGER_MS,
@@ -170,7 +170,7 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
       // replies.
       const leads = roleOf(from) === "leader" && origin?.abridged !== true;
       for (const to of leads || follows(from) ? misses.filter(follows) : []) {
-        // Skip the links across a partition: `Splits` reports those as one problem.
+        // Skip the links across a partition: `PartitionDetector` reports those as one problem.
         if (areOnOtherSides(origin, from, to)) continue;
         const key = linkKey(from, to);
         const begin = this.#since.get(key) ?? at;
@@ -221,7 +221,7 @@ export class LosingLinks extends Findings<"unreachable"> implements Detector {
     this.#isSimulation =
       originTraits(origin).isSimulation &&
       origin?.cuts === undefined &&
-      nodes.size <= SPLIT_NODES_LIMIT;
+      nodes.size <= PARTITION_NODES_LIMIT;
 
     for (const [key, { from, to, first, last }] of this.#losses) {
       const areUp = [nodes.get(from), nodes.get(to)].every(

@@ -2,7 +2,7 @@
 import { STAGGER_MS } from "../../../../../viewer/core/protocol/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
 import { FAULT_EXPLAINS_MS } from "../placement.ts";
-import { TOGETHER_MS, isFault, isSplit, leaderLossOf } from "../subjects.ts";
+import { TOGETHER_MS, isFault, isPartition, leaderLossOf } from "../subjects.ts";
 
 /** Whether a fault came too late to explain an incident. One without a seen beginning may be older. */
 export function comesAfter(fault: Incident, effect: Incident): boolean {
@@ -10,7 +10,7 @@ export function comesAfter(fault: Incident, effect: Incident): boolean {
   if (delay <= TOGETHER_MS / 2 || !isFault(fault)) return false;
   if (fault.beganUnseen !== true) return true;
   const isOfCut = leaderLossOf(effect)?.how === "was cut off";
-  return delay > STAGGER_MS && !(isOfCut && isSplit(fault));
+  return delay > STAGGER_MS && !(isOfCut && isPartition(fault));
 }
 
 /**

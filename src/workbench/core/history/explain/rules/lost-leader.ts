@@ -5,7 +5,7 @@ import { REACTION_MS } from "../../../../../viewer/core/protocol/index.ts";
 import type { Incident, LeaderLoss, Leadership, RoleEnd } from "../../detect/incidents/index.ts";
 import {
   type ElectionIncident,
-  type SplitSubject,
+  type PartitionSubject,
   VOTING_MS,
   countBefore,
   isInMinority,
@@ -16,7 +16,7 @@ import {
 export interface LossEvidence {
   /** The reign of the leader that was lost. */
   readonly before: Leadership;
-  readonly splits: readonly SplitSubject[];
+  readonly partitions: readonly PartitionSubject[];
   /** The times in which too few members answered a leader. */
   readonly lacks: readonly Incident[];
   /** The times in which too few voters were left. */
@@ -63,7 +63,7 @@ export function wentDown(
  */
 export function cutOffFromMajority(
   incident: ElectionIncident,
-  { before, splits }: LossEvidence,
+  { before, partitions }: LossEvidence,
 ): LeaderLoss | undefined {
   if (incident.type === "election") return undefined;
   const { lost, begin } = incident;
@@ -84,10 +84,10 @@ export function cutOffFromMajority(
     incident.type === "two-leaders" ? Math.min(incident.end ?? Infinity, begin + REACTION_MS) : 0,
   );
 
-  let first = splits.findLastIndex(
-    (split) =>
-      split.begin <= (split.beganUnseen ? foundBy : lostAt + VOTING_MS) &&
-      isInMinority(split, uuid),
+  let first = partitions.findLastIndex(
+    (partition) =>
+      partition.begin <= (partition.beganUnseen ? foundBy : lostAt + VOTING_MS) &&
+      isInMinority(partition, uuid),
   );
 
   // After a cut has healed, a leader that is still there leads again, unless it is being replaced.
@@ -95,16 +95,19 @@ export function cutOffFromMajority(
     before.begin,
     lostAt - (lost === undefined ? REACTION_MS : 2 * VOTING_MS),
   );
-  if (first < 0 || (splits[first]?.end ?? Infinity) < lastedUntil) return undefined;
+  if (first < 0 || (partitions[first]?.end ?? Infinity) < lastedUntil) return undefined;
 
   // The sides may have changed while it stayed cut off.
-  const leadsInto = (split: SplitSubject | undefined, next: SplitSubject | undefined): boolean =>
-    split !== undefined &&
-    (split.cutOff === true || split.end === next?.begin) &&
-    isInMinority(split, uuid) &&
-    (next?.begin ?? 0) - (split.end ?? 0) < REACTION_MS;
-  while (leadsInto(splits[first - 1], splits[first])) first -= 1;
-  const cut = splits[first] as SplitSubject;
+  const leadsInto = (
+    partition: PartitionSubject | undefined,
+    next: PartitionSubject | undefined,
+  ): boolean =>
+    partition !== undefined &&
+    (partition.cutOff === true || partition.end === next?.begin) &&
+    isInMinority(partition, uuid) &&
+    (next?.begin ?? 0) - (partition.end ?? 0) < REACTION_MS;
+  while (leadsInto(partitions[first - 1], partitions[first])) first -= 1;
+  const cut = partitions[first] as PartitionSubject;
   const isLate = cut.beganUnseen ?? (cut.begin < before.begin || undefined);
   const isProbable = cut.problem.confidence !== "proven";
 
@@ -124,13 +127,13 @@ export function cutOffFromMajority(
  */
 export function cutFoundLater(
   incident: ElectionIncident,
-  { before, splits, hasMergedViews }: LossEvidence,
+  { before, partitions, hasMergedViews }: LossEvidence,
 ): LeaderLoss | undefined {
   const lost = observedLoss(incident);
   if (lost !== undefined && lost.how !== "stepped down") return undefined;
   if (!hasMergedViews || !wasMissedBy(before.uuid, incident)) return undefined;
   const { uuid } = before;
-  const next = splits.find(({ begin }) => begin >= incident.begin);
+  const next = partitions.find(({ begin }) => begin >= incident.begin);
   if (!next?.beganUnseen || !isInMinority(next, uuid)) return undefined;
   return { uuid, how: "was cut off", at: incident.begin, isLate: true, isProbable: true };
 }

@@ -8,16 +8,16 @@ import {
   isAbout,
   isCrash,
   isFault,
-  isSplit,
+  isPartition,
   meet,
   subjectOf,
 } from "../subjects.ts";
 
-/** A split that only heals in part, or is found again, is no new cut. */
+/** A partition that only heals in part, or is found again, is no new cut. */
 export function sameCut(earlier: Incident, incident: Incident): boolean {
   return (
-    isSplit(earlier) &&
-    isSplit(incident) &&
+    isPartition(earlier) &&
+    isPartition(incident) &&
     (earlier.cutOff === true || earlier.end === incident.begin) &&
     !separatesMore(incident.problem.sides, earlier.problem.sides)
   );
@@ -37,7 +37,7 @@ export function joinedOrLeft(earlier: Incident, incident: Incident): boolean {
  * One that we only found may be why the member was missed.
  */
 export function missedBeforeFoundStopped(earlier: Incident, incident: Incident): boolean {
-  return incident.beganUnseen === true && !isSplit(earlier) && stillAway(earlier, incident);
+  return incident.beganUnseen === true && !isPartition(earlier) && stillAway(earlier, incident);
 }
 
 /** Members that crash together, or freeze together, were hit by one blow. */
@@ -60,16 +60,16 @@ export function inSameReport(earlier: Incident, incident: Incident): boolean {
 /** This holds on either side: seen from the smaller one, it is the others that are missing. */
 export function missedAsCutBegan(earlier: Incident, incident: Incident): boolean {
   return (
-    isSplit(earlier) &&
+    isPartition(earlier) &&
     earlier.problem.sides.flat().includes(subjectOf(incident) ?? "") &&
     beginTogether(earlier, incident, STAGGER_MS)
   );
 }
 
-/** A split has cut off the member, or the other end of its link. */
+/** A partition has cut off the member, or the other end of its link. */
 export function behindCut(earlier: Incident, incident: Incident): boolean {
   return (
-    isSplit(earlier) &&
+    isPartition(earlier) &&
     (isAbout(earlier, subjectOf(incident)) || isAbout(earlier, partnerOf(incident))) &&
     meet(earlier, incident, STAGGER_MS)
   );

@@ -8,7 +8,7 @@ import {
   isAbout,
   isOutageIncident,
   isReported,
-  isSplit,
+  isPartition,
   isFaultInForceAt,
   meet,
 } from "../subjects.ts";
@@ -63,7 +63,7 @@ export function olderCut(earlier: Incident, incident: Incident): boolean {
   return (
     incident.type === "problem" &&
     incident.beganUnseen === true &&
-    isSplit(earlier) &&
+    isPartition(earlier) &&
     isFaultInForceAt(earlier, incident.begin)
   );
 }

@@ -24,7 +24,7 @@ export interface Faults {
 
 interface FaultEvidence {
   /** The partitions, as they were found. */
-  readonly splits: readonly StreamFinding[];
+  readonly foundPartitions: readonly StreamFinding[];
   /** The findings that a member's reports were missing. */
   readonly losses: readonly StreamFinding[];
   /** The losses that have ended, by member. */
@@ -32,22 +32,27 @@ interface FaultEvidence {
 }
 
 /** A partition began when the reports of one side stopped. The exporter may be on either side. */
-export function splitContinuesLoss(faults: Faults, evidence: FaultEvidence): Faults {
+export function partitionContinuesLoss(faults: Faults, evidence: FaultEvidence): Faults {
   const continued = new Set<StreamFinding>();
-  const partitions = faults.partitions.map((split) => {
-    const dated = backdated(split, split.members, evidence, continued);
-    return dated === split
-      ? backdated(split, split.sides?.at(-1) ?? [], evidence, continued)
+  const partitions = faults.partitions.map((partition) => {
+    const dated = backdated(partition, partition.members, evidence, continued);
+    return dated === partition
+      ? backdated(partition, partition.sides?.at(-1) ?? [], evidence, continued)
       : dated;
   });
   return { partitions, others: faults.others.filter((each) => !continued.has(each)) };
 }
 
 /** A partition already says that the members beyond it are out of reach. */
-export function partOfSplit({ partitions, others }: Faults, { splits }: FaultEvidence): Faults {
+export function partOfPartition(
+  { partitions, others }: Faults,
+  { foundPartitions }: FaultEvidence,
+): Faults {
   return {
     partitions,
-    others: others.filter((each) => !splits.some((split) => isPartOf(split, each))),
+    others: others.filter(
+      (each) => !foundPartitions.some((partition) => isPartOf(partition, each)),
+    ),
   };
 }
 
@@ -246,7 +251,7 @@ function isStarting(finding: StreamFinding, absences: readonly Absence[]): boole
 function backdated(
   finding: StreamFinding,
   members: readonly string[],
-  { splits, losses, lossesOf }: FaultEvidence,
+  { foundPartitions, losses, lossesOf }: FaultEvidence,
   continued: Set<StreamFinding>,
 ): StreamFinding {
   const earlier = members.flatMap(
@@ -266,7 +271,7 @@ function backdated(
     return { ...finding, from: contraryAt, began: changeBy(contraryAt) };
   }
 
-  if (splits.some(({ until = Infinity }) => last.from < until && until <= finding.from)) {
+  if (foundPartitions.some(({ until = Infinity }) => last.from < until && until <= finding.from)) {
     return finding;
   }
 
@@ -300,7 +305,7 @@ function leadsInto(loss: StreamFinding, later: StreamFinding): boolean {
 }
 
 /** Whether a finding about one member only repeats what a partition at the same time says. */
-function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
+function isPartOf(partition: StreamFinding, finding: StreamFinding): boolean {
   const {
     kind,
     detail,
@@ -311,20 +316,22 @@ function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
   } = finding;
   if (kind !== "unreachable" || detail === "down" || detail === "frozen") return false;
 
-  const isApart = split.members.includes(uuid);
-  const isBeyond = split.members.includes(other) && split.sides?.at(-1)?.includes(uuid) === true;
+  const isApart = partition.members.includes(uuid);
+  const isBeyond =
+    partition.members.includes(other) && partition.sides?.at(-1)?.includes(uuid) === true;
   const overlaps =
-    from < (split.until ?? Infinity) &&
-    (until === undefined ? split.until === undefined : until > split.from);
+    from < (partition.until ?? Infinity) &&
+    (until === undefined ? partition.until === undefined : until > partition.from);
 
   // Keep the finding if a member of the largest side stops reporting well before or after the
   // partition began. That is another failure, whichever exporter is watched.
-  const isAtOtherTime = from < split.from - STAGGER_MS || from > split.from + 2 * STAGGER_MS;
+  const isAtOtherTime =
+    from < partition.from - STAGGER_MS || from > partition.from + 2 * STAGGER_MS;
   const isOtherFailure = detail === "no reports" && !isApart && isAtOtherTime;
   const endedInIt =
     detail === "no replies" &&
-    from < split.from - STAGGER_MS &&
-    (until ?? Infinity) < split.from + STAGGER_MS;
+    from < partition.from - STAGGER_MS &&
+    (until ?? Infinity) < partition.from + STAGGER_MS;
 
   return (isApart || isBeyond) && overlaps && !isOtherFailure && !endedInIt;
 }

@@ -14,8 +14,8 @@ import * as fault from "./same-fault.ts";
 export const RULES = {
   // Which findings are one fault? Each rule works on what the one before has left.
   sameFault: [
-    fault.splitContinuesLoss,
-    fault.partOfSplit,
+    fault.partitionContinuesLoss,
+    fault.partOfPartition,
     fault.silenceContinuesLoss,
     fault.oneWayContinuesLoss,
     fault.repeatedLink,
@@ -66,7 +66,7 @@ export const RULES = {
 
   // Which incident explains this one? Each sort of incident has a row. The first rule that fits
   // an earlier incident decides, and takes the newest that it fits.
-  split: [member.sameCut],
+  partition: [member.sameCut],
   crashOrFreeze: [
     member.joinedOrLeft,
     member.missedBeforeFoundStopped,

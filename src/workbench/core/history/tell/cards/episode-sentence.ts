@@ -34,12 +34,12 @@ import { gapsSentence } from "./gaps-text.ts";
 import { repeatedGapsOf } from "../../explain/repeated-gaps.ts";
 import {
   TOGETHER_MS,
-  type SplitSubject,
+  type PartitionSubject,
   beginTogether,
   isDeposingRestart,
   isFinding,
   isOutageIncident,
-  isSplit,
+  isPartition,
   subjectsOf,
   isAbout,
   isCrash,
@@ -125,14 +125,14 @@ function saysMore(main: Incident, firstWin: Incident, cause: Incident): boolean 
   if (!isProblem(main)) return main.type === "quorum-lost" || main.type === "two-leaders";
 
   const winNamesLoss = firstWin.type === "two-leaders" && "lost" in firstWin;
-  return !isSplit(cause) && !winNamesLoss;
+  return !isPartition(cause) && !winNamesLoss;
 }
 
 /** Whether an old leader came back claiming to lead, and no other sentence accounts for that. */
 function isUntoldReturn(outage: Incident, { cause, incidents }: Episode): boolean {
   if (outage.type !== "two-leaders" || !outage.hasReturned) return false;
   const isInAftermath = incidents.some((each) => "followed" in each);
-  return !isInAftermath && !isSplit(cause);
+  return !isInAftermath && !isPartition(cause);
 }
 
 /** Gives each outage its sentence. The wins between the first and the last are only counted. */
@@ -153,7 +153,7 @@ function describeOutages(
 
 function describeCause(episode: Episode, context: GroupContext): string {
   const { cause } = episode;
-  if (isSplit(cause)) return describeSplit(cause, context);
+  if (isPartition(cause)) return describePartition(cause, context);
   if (
     cause.type === "absence" &&
     episode.incidents.some((each) => isDeposingRestart(cause, each))
@@ -166,12 +166,14 @@ function describeCause(episode: Episode, context: GroupContext): string {
 }
 
 /** Describes a partition. The card has the time of its beginning, so this gives its length. */
-function describeSplit(split: SplitSubject, { now, nameOf }: GroupContext): string {
-  const { sides, members, confidence } = split.problem;
+function describePartition(partition: PartitionSubject, { now, nameOf }: GroupContext): string {
+  const { sides, members, confidence } = partition.problem;
   const names = sides.map((side) => namesText(side.map(nameOf)));
   const probably = confidence === "proven" ? "" : "probably ";
   const length =
-    split.end === undefined ? "" : lengthText(incidentDuration(split, now), boundOf([split]));
+    partition.end === undefined
+      ? ""
+      : lengthText(incidentDuration(partition, now), boundOf([partition]));
   const forLength = length && ` for ${length}`;
 
   if (sides.length > 2) {
@@ -238,9 +240,11 @@ function listAftermath(
     ("reportedAt" in each || (each.end === undefined && each === cause)) &&
     beginTogether(each, cause, STAGGER_MS);
 
-  // In a split, a leader that was out of sight was not away.
+  // In a partition, a leader that was out of sight was not away.
   return incidents
-    .filter((each) => (each.type === "absence" ? !isSplit(cause) && !isTold(each) : each !== cause))
+    .filter((each) =>
+      each.type === "absence" ? !isPartition(cause) && !isTold(each) : each !== cause,
+    )
     .map((each) => describeAftermath(each, context) || describeSilence(each, incidents, context))
     .filter((sentence) => sentence !== "")
     .slice(-AFTERMATH_LIMIT);

@@ -28,7 +28,7 @@ import {
   isFault,
   isFinding,
   isOutageIncident,
-  isSplit,
+  isPartition,
   subjectsOf,
 } from "../../explain/subjects.ts";
 import { gapsTitle } from "./gaps-text.ts";
@@ -44,7 +44,7 @@ export function mainIncident(episode: Episode, now: Instant): Incident {
   const { incidents, cause } = episode;
   const worst = worstProblem(incidents);
   const stop = worst !== undefined && stopsWrites(worst.problem) ? [worst] : [];
-  const isReplaced = isSplit(cause) && incidents.some(({ type }) => type === "two-leaders");
+  const isReplaced = isPartition(cause) && incidents.some(({ type }) => type === "two-leaders");
   if (stop[0] && (!stop[0].problem.isObserved || (stop[0].end === undefined && !isReplaced))) {
     return stop[0];
   }
@@ -58,8 +58,8 @@ export function mainIncident(episode: Episode, now: Instant): Incident {
   if (ongoing.length === 1 && ongoing[0]?.type === "leaderless") return ongoing[0];
 
   const kinds = [...OUTAGES.map((type) => outages.filter((each) => each.type === type)), stop];
-  // In a split the leader lacks its majority only on the way to what the card is about.
-  if (isSplit(cause) && totalDuration(incidents.filter(isOutageIncident), now) >= TOGETHER_MS) {
+  // In a partition the leader lacks its majority only on the way to what the card is about.
+  if (isPartition(cause) && totalDuration(incidents.filter(isOutageIncident), now) >= TOGETHER_MS) {
     kinds.pop();
   }
 
@@ -74,7 +74,7 @@ export function mainIncident(episode: Episode, now: Instant): Incident {
 
 /** A member's silence ends when it is found to be away, and was then only the start of that. */
 function continuationOf(cause: Incident, incidents: readonly Incident[], now: Instant) {
-  if (!isFinding(cause, "unreachable") || isSplit(cause)) return undefined;
+  if (!isFinding(cause, "unreachable") || isPartition(cause)) return undefined;
   return incidents.find(
     (each) =>
       each.type === "absence" &&

@@ -9,22 +9,22 @@ import type { Campaign } from "./campaigns.ts";
 /** The campaigns of the members that were cut off from the winner's majority, and stayed unheard. */
 export function findAsides(
   campaigns: readonly Campaign[],
-  { splits, winner = "", to }: Election,
+  { partitions, winner = "", to }: Election,
 ): readonly Campaign[] {
-  const isApart = (campaign: Campaign, split: Election["splits"][number]): boolean => {
+  const isApart = (campaign: Campaign, partition: Election["partitions"][number]): boolean => {
     const { node, first, answers } = campaign;
-    const { sides, confidence } = split.problem;
+    const { sides, confidence } = partition.problem;
     const majority = sides.find((side) => side.includes(winner)) ?? [];
 
     return (
       confidence === "proven" &&
-      first.at >= split.begin &&
-      (to ?? Infinity) <= (split.end ?? Infinity) &&
+      first.at >= partition.begin &&
+      (to ?? Infinity) <= (partition.end ?? Infinity) &&
       2 * majority.length > sides.flat().length &&
       sides.some((side) => side !== majority && side.includes(node)) &&
       answers.every(({ reply }) => !majority.includes(reply.source))
     );
   };
 
-  return campaigns.filter((each) => splits.some((split) => isApart(each, split)));
+  return campaigns.filter((each) => partitions.some((partition) => isApart(each, partition)));
 }

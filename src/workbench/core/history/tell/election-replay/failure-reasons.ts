@@ -38,21 +38,24 @@ function explainShortage(term: number, { state, span }: WordingContext): string 
   if (campaigns.length === 0) return undefined;
   const inReachOf = (campaign: Campaign): string[] => [...(state.inReach.get(campaign) ?? [])];
 
-  const lacksMajority = (split: Election["splits"][number], campaign: Campaign): boolean => {
+  const lacksMajority = (
+    partition: Election["partitions"][number],
+    campaign: Campaign,
+  ): boolean => {
     const { node, first, answers } = campaign;
-    if (first.at < split.begin || first.at >= (split.end ?? Infinity)) return false;
-    const { sides } = split.problem;
+    if (first.at < partition.begin || first.at >= (partition.end ?? Infinity)) return false;
+    const { sides } = partition.problem;
     const beyond = new Set(sides.filter((side) => !side.includes(node)).flat());
-    // A split is seen to end a moment after it has healed. An answer that crosses it knows better.
+    // A partition is seen to end a moment after it has healed. An answer that crosses it knows better.
     if (answers.some(({ reply }) => !reply.isLost && beyond.has(reply.source))) return false;
 
     // The larger side has no majority either, once too many of its members are away.
     const left = inReachOf(campaign).filter((voter) => !beyond.has(voter));
     const isOnSide = sides.flat().includes(node);
-    return isInMinority(split, node) || (counts.listed > 0 && isOnSide && left.length < needed);
+    return isInMinority(partition, node) || (counts.listed > 0 && isOnSide && left.length < needed);
   };
 
-  const split = span.splits.find((each) => campaigns.every((one) => lacksMajority(each, one)));
+  const split = span.partitions.find((each) => campaigns.every((one) => lacksMajority(each, one)));
   if (split?.problem.confidence === "proven") {
     return "The split left no candidate a majority.";
   }

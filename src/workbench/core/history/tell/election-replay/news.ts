@@ -88,7 +88,7 @@ function isBack(draft: StepDraft, context: WordingContext): boolean {
 function isInReachAgain({ kind, changes: [change] }: StepDraft, { span }: WordingContext): boolean {
   if (kind === "gap" || !change?.before || !change.after) return false;
   const { before, after, at } = change;
-  if (span.splits.some(({ end = Infinity }) => at < end)) return false;
+  if (span.partitions.some(({ end = Infinity }) => at < end)) return false;
   return isUnreachable(before) && !isUnreachable(after) && isTakingPart(after) === "yes";
 }
 

@@ -31,7 +31,7 @@ function replayOf(
   others: Record<string, string>,
   messages: readonly Message[],
   winner?: string,
-  splits: Election["splits"] = [],
+  splits: Election["partitions"] = [],
 ): ElectionReplay | undefined {
   const { inbox, eventLog, send } = watchLog();
   const members = Object.entries({ a: "leader", ...others });
@@ -76,7 +76,7 @@ it("needs three votes of four, so a third that is reported late still comes befo
 });
 
 it("blames a split for a failed round, unless an answer has crossed it", () => {
-  const cut = split(0, 10) as Election["splits"][number];
+  const cut = split(0, 10) as Election["partitions"][number];
   const sides = [["b"], ["a", "c", "d"]];
   const problem = { ...cut.problem, sides, confidence: "proven" as const };
   const asked = [role("b", "candidate"), ask("b", "c"), ask("b", "d")];

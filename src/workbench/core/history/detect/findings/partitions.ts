@@ -31,25 +31,25 @@ import {
   originTraits,
 } from "../../../../../viewer/core/protocol/index.ts";
 import {
-  SPLIT_NODES_LIMIT,
+  PARTITION_NODES_LIMIT,
   commitText,
   sidesByReach,
-  splitAt,
-} from "../../../stream/splits/index.ts";
-import type { Split } from "../../../../../viewer/core/picture/overlays/index.ts";
+  partitionAt,
+} from "../../../stream/partitions/index.ts";
+import type { Partition } from "../../../../../viewer/core/picture/overlays/index.ts";
 import { type Detector, FINDING_DEFAULTS, Findings, type Moment } from "./findings.ts";
-import { SplitSightings } from "./split-sightings.ts";
+import { PartitionSightings } from "./partition-sightings.ts";
 
 /** The search for a partition reads the event log, so it runs only once in this time. */
 const SEARCH_MS = 1_000;
 /** Reports come one by one, so for this long they may seem to show sides that never were. */
 const FLICKER_MS = 500;
-const SPLIT = "split";
+const PARTITION = "split";
 
-type Partition = StreamFinding<"unreachable">;
+type PartitionFinding = StreamFinding<"unreachable">;
 
-export class Splits extends Findings<"unreachable"> implements Detector {
-  readonly sightings = new SplitSightings(SEARCH_MS);
+export class PartitionDetector extends Findings<"unreachable"> implements Detector {
+  readonly sightings = new PartitionSightings(SEARCH_MS);
   /** Whether the exporters have ever said whom they reach. */
   knowsReach = false;
   readonly #observer: Observer;
@@ -115,7 +115,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     const hasReach = origin?.reach !== undefined;
     this.knowsReach ||= hasReach;
     this.#cutSince = hasReach ? Math.min(this.#cutSince, at) : Infinity;
-    if (nodes.size > SPLIT_NODES_LIMIT || (at < this.#searchAt && !hasReach)) return;
+    if (nodes.size > PARTITION_NODES_LIMIT || (at < this.#searchAt && !hasReach)) return;
     this.#searchAt = hasReach ? at : SEARCH_MS * (Math.floor(at / SEARCH_MS) + 1);
     this.search(this.#observer.cluster, at);
   }
@@ -124,17 +124,17 @@ export class Splits extends Findings<"unreachable"> implements Detector {
   search(cluster: Cluster, at: Instant): void {
     // Log files show too few messages to find a partition in.
     if (originTraits(cluster.origin).isLogs) return;
-    const open = this.open.get(SPLIT);
+    const open = this.open.get(PARTITION);
 
     // `ReportedCuts` has the partitions of a source that lists its cuts.
-    const split = cluster.cuts
+    const partition = cluster.cuts
       ? undefined
-      : splitAt(this.#eventLog, cluster, at, open === undefined);
+      : partitionAt(this.#eventLog, cluster, at, open === undefined);
     if (sidesByReach(cluster.origin).length === 1) this.#connectedAt = at;
 
     if (
-      split === undefined ||
-      (split.evidence !== "reach" && at - this.#connectedAt < STAGGER_MS)
+      partition === undefined ||
+      (partition.evidence !== "reach" && at - this.#connectedAt < STAGGER_MS)
     ) {
       this.#noteSeen([], at);
       this.sightings.note([], at);
@@ -146,8 +146,8 @@ export class Splits extends Findings<"unreachable"> implements Detector {
       return;
     }
 
-    const seen = partitionOf(split, cluster, at);
-    const sides = split.sides.map(({ members }) => members);
+    const seen = findingOf(partition, cluster, at);
+    const sides = partition.sides.map(({ members }) => members);
     if (separatesMore(this.#lastSeen.sides, sides)) this.#changedAt = at;
     this.#noteSeen(sides, at);
 
@@ -157,7 +157,10 @@ export class Splits extends Findings<"unreachable"> implements Detector {
       this.#compare(open, seen, cluster, at);
     }
 
-    this.sightings.note(isSplitShown(split, this.open.get(SPLIT)?.sides) ? sides : [], at);
+    this.sightings.note(
+      isPartitionShown(partition, this.open.get(PARTITION)?.sides) ? sides : [],
+      at,
+    );
   }
 
   /** Ends the open partition, because nobody will look whether it lasts after `at`. */
@@ -199,7 +202,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     );
   }
 
-  #begin(seen: Partition, at: Instant): void {
+  #begin(seen: PartitionFinding, at: Instant): void {
     if (at - this.#allRanAt(seen.sides ?? []) > 2 * STAGGER_MS) return;
     const last = this.ended.at(-1);
     const { sides = [], until = 0 } = last ?? {};
@@ -212,7 +215,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
       JSON.stringify(sides) === JSON.stringify(seen.sides)
     ) {
       this.ended.pop();
-      this.put(SPLIT, { ...seen, from: last.from, began: last.began });
+      this.put(PARTITION, { ...seen, from: last.from, began: last.began });
       return;
     }
 
@@ -225,10 +228,15 @@ export class Splits extends Findings<"unreachable"> implements Detector {
     this.#doubtedAt = undefined;
     // If the exporters already knew of a cut, these sides may be as old as that.
     const isExact = from === seen.from && from <= this.#cutSince;
-    this.put(SPLIT, isExact ? seen : { ...seen, from, began: changeBy(from) });
+    this.put(PARTITION, isExact ? seen : { ...seen, from, began: changeBy(from) });
   }
 
-  #compare(open: Partition, seen: Partition, { nodes, origin }: Cluster, at: Instant): void {
+  #compare(
+    open: PartitionFinding,
+    seen: PartitionFinding,
+    { nodes, origin }: Cluster,
+    at: Instant,
+  ): void {
     const before = open.sides ?? [];
     const now = seen.sides ?? [];
     const hasNewCut = separatesMore(now, before);
@@ -250,7 +258,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
       const isWhole = missing.length === 0;
 
       this.put(
-        SPLIT,
+        PARTITION,
         isWhole
           ? { ...seen, from: open.from, began: open.began, confidence }
           : { ...open, remark: seen.remark },
@@ -273,7 +281,7 @@ export class Splits extends Findings<"unreachable"> implements Detector {
 
   /** A partition has healed once its sides take part again. Without local views, its end is unknown. */
   #reviewEnd(
-    { sides = [], members }: Partition,
+    { sides = [], members }: PartitionFinding,
     { nodes, origin, counts, abridgedUntil }: Cluster,
     at: Instant,
   ): void {
@@ -324,12 +332,12 @@ export class Splits extends Findings<"unreachable"> implements Detector {
   #close(until: number, ended: When | undefined): void {
     // Members notice a change one by one, so sides that were seen only for a moment may never have
     // been.
-    const { from = 0, sides = [] } = this.open.get(SPLIT) ?? {};
+    const { from = 0, sides = [] } = this.open.get(PARTITION) ?? {};
     const ranAt = this.#allRanAt(sides);
-    if (until - from < STAGGER_MS || ranAt < from - FLICKER_MS) this.retract(SPLIT);
+    if (until - from < STAGGER_MS || ranAt < from - FLICKER_MS) this.retract(PARTITION);
     const last = until - ranAt > 2 * STAGGER_MS ? Math.max(ranAt, from + STAGGER_MS) : until;
     const end = last === until ? ended : changeBetween(last, Infinity);
-    this.end(SPLIT, last, { remark: undefined, ...(end && { ended: end }) });
+    this.end(PARTITION, last, { remark: undefined, ...(end && { ended: end }) });
     this.#doubtedAt = undefined;
   }
 }
@@ -338,18 +346,18 @@ export class Splits extends Findings<"unreachable"> implements Detector {
  * Exporters' reports lag, and may suggest sides that never were. So those are shown only once a card
  * has `told` them, which takes under half a second.
  */
-export function isSplitShown({ evidence, sides }: Split, told: Sides | undefined): boolean {
+export function isPartitionShown({ evidence, sides }: Partition, told: Sides | undefined): boolean {
   if (evidence !== "reach") return true;
   const seen = sides.map(({ members }) => members);
   return told !== undefined && !separatesMore(seen, told);
 }
 
-function partitionOf(split: Split, cluster: Cluster, at: Instant): Partition {
+function findingOf(partition: Partition, cluster: Cluster, at: Instant): PartitionFinding {
   const leadersIn = (members: readonly string[]): number =>
     members.filter((uuid) => cluster.nodes.get(uuid)?.role === "leader").length;
 
   // The last side is the one that the others are cut off from: the largest, or else the leader's.
-  const sorted = split.sides.toSorted(
+  const sorted = partition.sides.toSorted(
     (a, b) => a.voters - b.voters || leadersIn(a.members) - leadersIn(b.members),
   );
   const listed = [...cluster.nodes.keys()];
@@ -357,7 +365,9 @@ function partitionOf(split: Split, cluster: Cluster, at: Instant): Partition {
 
   // Followers send each other nothing, so the last message across may be much older than the cut.
   const from =
-    split.evidence === "reach" && at - split.since > 2 * STAGGER_MS ? at - SILENCE_MS : split.since;
+    partition.evidence === "reach" && at - partition.since > 2 * STAGGER_MS
+      ? at - SILENCE_MS
+      : partition.since;
 
   return {
     kind: "unreachable",
@@ -366,8 +376,10 @@ function partitionOf(split: Split, cluster: Cluster, at: Instant): Partition {
     sides,
     effect: sorted.at(-1)?.share === undefined ? "risk" : "no-vote",
     from,
-    began: changeBy(from, !split.beganUnseen && from === split.since),
-    remark: commitText(split, cluster) || undefined,
-    confidence: ["reported", "losses", "reach"].includes(split.evidence) ? "proven" : "probable",
+    began: changeBy(from, !partition.beganUnseen && from === partition.since),
+    remark: commitText(partition, cluster) || undefined,
+    confidence: ["reported", "losses", "reach"].includes(partition.evidence)
+      ? "proven"
+      : "probable",
   };
 }

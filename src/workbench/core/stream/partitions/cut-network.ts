@@ -10,7 +10,7 @@ import { sidesOf } from "./sides.ts";
 interface CutNetwork {
   /** Empty if all members are connected, if only through others. One that is down keeps its side. */
   readonly sides: Sides;
-  /** The newest of the cuts between the sides, which completed the split. */
+  /** The newest of the cuts between the sides, which completed the partition. */
   readonly last: KnownCut | undefined;
   /** The cuts that lie within a side. */
   readonly single: readonly KnownCut[];

@@ -14,7 +14,7 @@ interface Sighting {
   readonly from: number;
 }
 
-export class SplitSightings {
+export class PartitionSightings {
   readonly #list: Sighting[] = [];
   readonly #leastMs: number;
 

@@ -6,52 +6,52 @@ import { type Instant, instant, keptIfSame, memoizeWeak } from "../../../viewer/
 import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
 import { type Cluster, hasSameStatus, isCutOff } from "../../../viewer/core/cluster/index.ts";
 import {
-  canSplit,
+  canBePartitioned,
   countSidesApart,
   cutNetworkOf,
   freshCutAt,
-  splitAmong,
-  splitAt,
-} from "../../core/stream/splits/index.ts";
-import { isSplitShown } from "../../core/history/detect/findings/index.ts";
-import type { Split } from "../../../viewer/core/picture/overlays/index.ts";
+  partitionAmong,
+  partitionAt,
+} from "../../core/stream/partitions/index.ts";
+import { isPartitionShown } from "../../core/history/detect/findings/index.ts";
+import type { Partition } from "../../../viewer/core/picture/overlays/index.ts";
 import { LATE_REPORT_MS, type Problem } from "../../../viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
-import { cutsInSlowMotion, toldSplitAt } from "./replay-cuts.ts";
+import { cutsInSlowMotion, toldPartitionAt } from "./replay-cuts.ts";
 import { type Session, problemsTime } from "./session.ts";
 
-/** While time runs, the event log is searched for a split at most this often. */
+/** While time runs, the event log is searched for a partition at most this often. */
 const READ_MS = 500;
 
-interface SplitReading {
-  readonly split: Split | undefined;
-  /** What the graph draws: `split`, or else a cut that the source has only just reported. */
-  readonly drawn: Split | undefined;
+interface PartitionReading {
+  readonly partition: Partition | undefined;
+  /** What the graph draws: `partition`, or else a cut that the source has only just reported. */
+  readonly drawn: Partition | undefined;
   readonly cluster: Cluster;
   readonly problems: readonly Problem[] | undefined;
-  /** That of the splits that the cards tell. */
+  /** That of the partitions that the cards tell. */
   readonly version: number | undefined;
   readonly at: Instant;
   readonly next: number;
 }
 
-const createCache = (): { last?: SplitReading } => ({});
+const createCache = (): { last?: PartitionReading } => ({});
 const cacheOf = ({ attachments, eventLog }: Session) =>
   attachments.forPart(eventLog).getOrCreate(createCache);
 
-/** Returns the split at the instant in view, if any. It is the same object until it changes. */
-export function splitInView(state: AppState): Split | undefined {
+/** Returns the partition at the instant in view, if any. It is the same object until it changes. */
+export function partitionInView(state: AppState): Partition | undefined {
   const { session, cluster, slowMotion } = state;
-  if (session === undefined || !canSplit(cluster)) return undefined;
-  if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.split;
+  if (session === undefined || !canBePartitioned(cluster)) return undefined;
+  if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.partition;
 
   const { eventLog } = session;
-  // If the source has gone quiet, judge at its last event: silence says nothing about a split.
+  // If the source has gone quiet, judge at its last event: silence says nothing about a partition.
   const at = state.greyed || state.isLastKnown ? eventLog.lastAt : session.playheadTime();
   const cache = cacheOf(session);
   const { last } = cache;
   const problems = session.problems?.ongoingAt(problemsTime(state));
-  const version = session.findings?.detectors.splits.version;
+  const version = session.findings?.detectors.partitions.version;
   if (
     last &&
     last.problems === problems &&
@@ -61,32 +61,38 @@ export function splitInView(state: AppState): Split | undefined {
     !isCrossed(last.drawn, state, last.at, at)
   ) {
     const isRecent = session.isPaused?.() !== true && at > last.at && at < last.at + READ_MS;
-    if (isRecent || (at === last.at && eventLog.next === last.next)) return last.split;
+    if (isRecent || (at === last.at && eventLog.next === last.next)) return last.partition;
   }
 
-  const unlessCrossed = (found: Split | undefined): Split | undefined =>
+  const unlessCrossed = (found: Partition | undefined): Partition | undefined =>
     isCrossed(found, state, at, at) ? undefined : found;
   const found =
-    splitAmong(problems ?? [], cluster) ??
-    ifShown(splitAt(eventLog, cluster, at), session, cluster, at);
-  const split = keptIfSame(last?.split, unlessCrossed(found));
-  const drawn = split ?? keptIfSame(last?.drawn, unlessCrossed(freshCutAt(eventLog, cluster, at)));
-  cache.last = { split, drawn, cluster, problems, version, at, next: eventLog.next };
+    partitionAmong(problems ?? [], cluster) ??
+    ifShown(partitionAt(eventLog, cluster, at), session, cluster, at);
+  const partition = keptIfSame(last?.partition, unlessCrossed(found));
+  const drawn =
+    partition ?? keptIfSame(last?.drawn, unlessCrossed(freshCutAt(eventLog, cluster, at)));
+  cache.last = { partition, drawn, cluster, problems, version, at, next: eventLog.next };
 
-  return split;
+  return partition;
 }
 
-/** Whether a message has got across the split since then, or does so in the picture of `at`. */
-function isCrossed(split: Split | undefined, state: AppState, since: number, at: Instant): boolean {
+/** Whether a message has got across the partition since then, or does so in the picture of `at`. */
+function isCrossed(
+  partition: Partition | undefined,
+  state: AppState,
+  since: number,
+  at: Instant,
+): boolean {
   const { session, cluster } = state;
-  if (split === undefined || session === undefined || cluster.cuts !== undefined) return false;
+  if (partition === undefined || session === undefined || cluster.cuts !== undefined) return false;
 
   // Messages that were on their way may arrive just after a cut.
   const time = {
-    since: Math.max(since, split.since + LATE_REPORT_MS),
+    since: Math.max(since, partition.since + LATE_REPORT_MS),
     until: flownUntil(state, at),
   };
-  const sides = split.sides.map(({ members }) => members);
+  const sides = partition.sides.map(({ members }) => members);
   return countSidesApart(session.fullEventLog, cluster, sides, time) < sides.length;
 }
 
@@ -96,23 +102,25 @@ export function flownUntil({ drawn }: AppState, at: Instant): Instant {
 }
 
 function ifShown(
-  split: Split | undefined,
+  partition: Partition | undefined,
   session: Session,
   cluster: Cluster,
   at: Instant,
-): Split | undefined {
-  const told = split && toldSplitAt(session, cluster, at)?.sides.map(({ members }) => members);
-  return split && isSplitShown(split, told) ? split : undefined;
+): Partition | undefined {
+  const told =
+    partition && toldPartitionAt(session, cluster, at)?.sides.map(({ members }) => members);
+  return partition && isPartitionShown(partition, told) ? partition : undefined;
 }
 
 /**
- * Returns the split that the graph draws. The graph shows a cut as soon as the source reports it,
+ * Returns the partition that the graph draws. The graph shows a cut as soon as the source reports it,
  * while the sentences wait until the traffic confirms it.
  */
-export function drawnSplit(state: AppState): Split | undefined {
+export function drawnPartition(state: AppState): Partition | undefined {
   const { session, cluster, slowMotion } = state;
-  const split = splitInView(state);
-  if (session === undefined || slowMotion !== undefined || !canSplit(cluster)) return split;
+  const partition = partitionInView(state);
+  if (session === undefined || slowMotion !== undefined || !canBePartitioned(cluster))
+    return partition;
   return cacheOf(session).last?.drawn;
 }
 
@@ -129,13 +137,13 @@ export function drawnCutLinks({
   cluster,
   slowMotion,
 }: AppState): readonly NodePair[] | undefined {
-  if (session === undefined || !canSplit(cluster)) return undefined;
+  if (session === undefined || !canBePartitioned(cluster)) return undefined;
   if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.links;
   return cluster.cuts && singleCutsOf(cluster.cuts, cluster);
 }
 
-/** When `splitInView` may have another answer, even if nothing more arrives. */
-export function nextSplitAt({
+/** When `partitionInView` may have another answer, even if nothing more arrives. */
+export function nextPartitionAt({
   session,
   slowMotion,
   greyed,
@@ -144,8 +152,9 @@ export function nextSplitAt({
 }: AppState): Instant {
   const last = session && cacheOf(session).last;
   if (last === undefined || slowMotion || greyed || isLastKnown) return instant(Infinity);
-  const isOpen = last.split !== undefined || last.next !== session?.eventLog.next;
-  const mayChange = canSplit(cluster) && (isOpen || [...cluster.nodes.values()].some(isCutOff));
+  const isOpen = last.partition !== undefined || last.next !== session?.eventLog.next;
+  const mayChange =
+    canBePartitioned(cluster) && (isOpen || [...cluster.nodes.values()].some(isCutOff));
   return instant(mayChange ? last.at + READ_MS : Infinity);
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { clusterOf } from "../../../../../tests/support/core/layout-fixture.ts";
 import { START, requireValue } from "../../../../viewer/core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
-import { splitAmong, splitSentence } from "./index.ts";
+import { partitionAmong, partitionSentence } from "./index.ts";
 
 const PARTITION = {
   id: "cut",
@@ -28,8 +28,8 @@ test.each([
   ["probable", "c is probably cut off from the others."],
 ] as const)("a %s partition reads: %s", (confidence, sentence) => {
   const cluster = clusterOf("a", "b", "c");
-  const split = requireValue(splitAmong([{ ...PARTITION, confidence }], cluster), "a split");
-  expect(splitSentence(split, cluster).rest).toBe(sentence);
+  const split = requireValue(partitionAmong([{ ...PARTITION, confidence }], cluster), "a split");
+  expect(partitionSentence(split, cluster).rest).toBe(sentence);
 });
 
 test.each([
@@ -42,6 +42,9 @@ test.each([
     { uuid: "c", state: "leader", raft: { term: 23 } },
   ];
   const cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes }, START);
-  const split = requireValue(splitAmong([{ ...PARTITION, confidence: "proven" }], cluster), "one");
-  expect(splitSentence(split, cluster).rest).toContain(words);
+  const split = requireValue(
+    partitionAmong([{ ...PARTITION, confidence: "proven" }], cluster),
+    "one",
+  );
+  expect(partitionSentence(split, cluster).rest).toContain(words);
 });

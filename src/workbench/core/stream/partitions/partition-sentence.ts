@@ -6,21 +6,21 @@ import {
   nameOf,
   isLinkCut,
 } from "../../../../viewer/core/cluster/index.ts";
-import { commitText } from "./split-text.ts";
-import type { Split } from "../../../../viewer/core/picture/overlays/index.ts";
+import { commitText } from "./partition-text.ts";
+import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
 
-export function splitSentence(
-  split: Split,
+export function partitionSentence(
+  partition: Partition,
   cluster: Cluster,
-  whoCommits = commitText(split, cluster),
+  whoCommits = commitText(partition, cluster),
 ): { readonly lead: string; readonly rest: string } {
   return {
     lead: "The cluster has split:",
-    rest: `${whoIsApart(split, cluster)}. ${whoCommits}`.trim(),
+    rest: `${whoIsApart(partition, cluster)}. ${whoCommits}`.trim(),
   };
 }
 
-function whoIsApart({ sides, evidence, isInferred }: Split, cluster: Cluster): string {
+function whoIsApart({ sides, evidence, isInferred }: Partition, cluster: Cluster): string {
   const { nodes, counts } = cluster;
   const namesOf = (uuids: readonly string[]): string => {
     const names = uuids

@@ -2,8 +2,8 @@
  * Finds the sides of a network partition. Silence is no evidence: each side must be seen to run, or
  * be reported as cut off. So a crashed or frozen node is no side, nor is one that is out of sight.
  *
- * `splitAt` uses the best evidence that the source offers:
- * 1. its own list of cut links (`reportedSplit`);
+ * `partitionAt` uses the best evidence that the source offers:
+ * 1. its own list of cut links (`reportedPartition`);
  * 2. whom each of the merged exporters reaches (`reachedGroups`);
  * 3. the members that it flags as `isolated` (`reportedGroups`);
  * 4. who still exchanges messages with whom (`observedGroups`), which may also refine 3.
@@ -28,7 +28,7 @@ import {
   STAGGER_MS,
   CANDIDATE_INTERVAL_MS,
 } from "../../../../viewer/core/protocol/index.ts";
-import type { Split, SplitSide } from "../../../../viewer/core/picture/overlays/index.ts";
+import type { Partition, PartitionSide } from "../../../../viewer/core/picture/overlays/index.ts";
 import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
 import { type Contacts, readContacts } from "./contacts.ts";
 import { cutNetworkOf } from "./cut-network.ts";
@@ -46,33 +46,33 @@ import {
 
 const WINDOW_MS = 2 * CANDIDATE_INTERVAL_MS;
 /**
- * Splits are not detected in larger clusters, because the work grows with the square of the nodes.
+ * Partitions are not detected in larger clusters, because the work grows with the square of the nodes.
  */
-export const SPLIT_NODES_LIMIT = 64;
+export const PARTITION_NODES_LIMIT = 64;
 
-export function canSplit({ nodes }: KnownNodes): boolean {
-  return nodes.size > 1 && nodes.size <= SPLIT_NODES_LIMIT;
+export function canBePartitioned({ nodes }: KnownNodes): boolean {
+  return nodes.size > 1 && nodes.size <= PARTITION_NODES_LIMIT;
 }
 
 /**
- * Finds the split at `at`, if there is one. `present` is the cluster at that instant, and later
+ * Finds the partition at `at`, if there is one. `present` is the cluster at that instant, and later
  * records are ignored. With `needsOnset`, the whole event log is searched for the beginning of a
  * long split.
  */
-export function splitAt(
+export function partitionAt(
   eventLog: EventLog,
   present: Cluster,
   at: Instant,
   needsOnset = true,
-): Split | undefined {
-  if (!canSplit(present)) return undefined;
+): Partition | undefined {
+  if (!canBePartitioned(present)) return undefined;
   const cluster = lastKnownCluster(present);
-  if (cluster.cuts !== undefined) return reportedSplit(cluster);
+  if (cluster.cuts !== undefined) return reportedPartition(cluster);
 
   const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
   const isFromLocalViews = isReachFinal(present) || members.some(({ view }) => view !== undefined);
   if (present.origin?.abridged || isFromLocalViews) {
-    // Only the exporters' own word shows a split. A past has no heartbeats, and one daemon's events
+    // Only the exporters' own word shows a partition. A past has no heartbeats, and one daemon's events
     // don't say whether they arrived.
     const byReach = sidesByReach(present.origin).map((side) =>
       members.filter(({ uuid }) => side.has(uuid)),
@@ -85,7 +85,7 @@ export function splitAt(
 
   // Exporters that know of a cut, and still find all members connected, outweigh missing replies.
   const isConnected = sidesByReach(present.origin).length === 1;
-  // Then only a member that is called cut off could still show a split.
+  // Then only a member that is called cut off could still show a partition.
   if (isConnected && !members.some(runsCutOff)) return undefined;
   if (isClearlyConnected(eventLog, members, at)) return undefined;
 
@@ -124,8 +124,8 @@ export function splitAt(
   return { ...onset, evidence, sides: sidesOf(sides, cluster), voters: cluster.counts.voters };
 }
 
-/** The split that the source's own list of cuts makes among the members that run. */
-export function reportedSplit(cluster: KnownNodes): Split | undefined {
+/** The partition that the source's own list of cuts makes among the members that run. */
+export function reportedPartition(cluster: KnownNodes): Partition | undefined {
   const { sides, last } = cutNetworkOf(cluster);
   const groups = runningGroups(sides, cluster);
   if (last === undefined || groups.length < 2) return undefined;
@@ -146,10 +146,14 @@ function runningGroups(sides: Sides, { nodes }: KnownNodes): readonly (readonly 
 }
 
 /**
- * The cut that the source has just reported, while `splitAt` still waits for evidence. It is good
+ * The cut that the source has just reported, while `partitionAt` still waits for evidence. It is good
  * for the graph, but not for a verdict: the next message may show that it cuts only one way.
  */
-export function freshCutAt(eventLog: EventLog, cluster: Cluster, at: Instant): Split | undefined {
+export function freshCutAt(
+  eventLog: EventLog,
+  cluster: Cluster,
+  at: Instant,
+): Partition | undefined {
   if (cluster.cuts !== undefined) return undefined;
   const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
   const { isBridge, isLogs } = originTraits(cluster.origin);
@@ -175,10 +179,10 @@ export function freshCutAt(eventLog: EventLog, cluster: Cluster, at: Instant): S
 }
 
 /** The partition that logs or a bridge report among the problems that last. */
-export function splitAmong(
+export function partitionAmong(
   ongoing: readonly Pick<Problem, "sides" | "confidence" | "from" | "beganUnseen">[],
   present: Cluster,
-): Split | undefined {
+): Partition | undefined {
   const problem = ongoing.findLast(({ sides }) => sides !== undefined);
   if (problem?.sides === undefined) return undefined;
 
@@ -196,11 +200,15 @@ export function splitAmong(
   };
 }
 
-/** The split in which an election ended at `at`. Its evidence may have come in only afterwards. */
-export function splitDuring(eventLog: EventLog, cluster: Cluster, at: Instant): Split | undefined {
+/** The partition in which an election ended at `at`. Its evidence may have come in only afterwards. */
+export function partitionDuring(
+  eventLog: EventLog,
+  cluster: Cluster,
+  at: Instant,
+): Partition | undefined {
   const laterAt = instant(Math.max(at, Math.min(eventLog.lastAt, at + 2 * APART_MS)));
-  const split = splitAt(eventLog, cluster, at) ?? splitAt(eventLog, cluster, laterAt);
-  return split !== undefined && split.since <= at ? split : undefined;
+  const partition = partitionAt(eventLog, cluster, at) ?? partitionAt(eventLog, cluster, laterAt);
+  return partition !== undefined && partition.since <= at ? partition : undefined;
 }
 
 /**
@@ -320,7 +328,7 @@ function lastJoinedAt(
 }
 
 /**
- * When the split began, and what shows it. It is dated by the source's report or the first lost
+ * When the partition began, and what shows it. It is dated by the source's report or the first lost
  * message, or else by the last contact between the sides.
  */
 function onsetOf(
@@ -328,7 +336,7 @@ function onsetOf(
   members: readonly ClusterNode[],
   contacts: Contacts,
   isReported: boolean,
-): Pick<Split, "evidence" | "since" | "beganUnseen"> {
+): Pick<Partition, "evidence" | "since" | "beganUnseen"> {
   const across = pathsAcross(groups, contacts.paths);
   const contactAt = Math.max(lastContact(across), lastJoinedAt(groups, members, contacts));
   const firstOf = (key: "sentAt" | "lostAt"): number =>
@@ -355,13 +363,13 @@ function onsetOf(
 function sidesOf(
   groups: readonly (readonly ClusterNode[])[],
   { nodes, counts }: KnownNodes,
-): SplitSide[] {
+): PartitionSide[] {
   const votersIn = (some: readonly ClusterNode[]) => some.filter((node) => !isLearner(node)).length;
   const down = [...nodes.values()].filter(({ isInactive }) => isInactive);
   const unplaced = counts.voters - votersIn([...groups.flat(), ...down]);
   const needed = majorityOf(counts);
 
-  const sides = groups.map((group): SplitSide => {
+  const sides = groups.map((group): PartitionSide => {
     const voters = votersIn(group);
     const isShort = voters + unplaced < needed || (voters < needed && group.every(isIsolated));
     const isEnough = voters >= needed && !group.every(isIsolated);

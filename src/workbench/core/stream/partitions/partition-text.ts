@@ -11,17 +11,17 @@ import {
   leadersOf,
   isLinkCut,
 } from "../../../../viewer/core/cluster/index.ts";
-import { splitAmong } from "./split.ts";
-import type { Split } from "../../../../viewer/core/picture/overlays/index.ts";
+import { partitionAmong } from "./partition.ts";
+import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
 import { type Problem } from "../../../../viewer/core/protocol/index.ts";
 
 /** The leader on a side without a majority, and the one on the side that has it. */
-export interface SplitLeaders {
+export interface PartitionLeaders {
   readonly minorityLeader: ClusterNode | undefined;
   readonly working: ClusterNode | undefined;
 }
 
-export function splitLeaders({ sides }: Split, cluster: KnownNodes): SplitLeaders {
+export function partitionLeaders({ sides }: Partition, cluster: KnownNodes): PartitionLeaders {
   const leaderOf = (wanted: "majority" | "minority"): ClusterNode | undefined =>
     sides
       .flatMap(({ members, share }) => (share === wanted ? members : []))
@@ -46,13 +46,13 @@ export function findCommitter(
   ongoing: readonly Pick<Problem, "sides" | "confidence" | "from" | "beganUnseen" | "effect">[],
   cluster: Cluster,
 ): ClusterNode | undefined {
-  const split = ongoing.some(({ effect }) => effect === "split")
+  const partition = ongoing.some(({ effect }) => effect === "split")
     ? undefined
-    : splitAmong(ongoing, cluster);
-  if (split === undefined) return undefined;
+    : partitionAmong(ongoing, cluster);
+  if (partition === undefined) return undefined;
 
-  const { working } = splitLeaders(split, cluster);
-  const minorities = split.sides.filter(({ share }) => share === "minority");
+  const { working } = partitionLeaders(partition, cluster);
+  const minorities = partition.sides.filter(({ share }) => share === "minority");
   const outvoted = new Set(minorities.flatMap(({ members }) => members));
   const rivals = leadersOf(cluster).filter((node) => node !== working);
   return rivals.every(({ uuid }) => outvoted.has(uuid)) ? working : undefined;
@@ -67,8 +67,8 @@ function reachesMajority(leader: ClusterNode, cluster: KnownNodes): boolean {
 }
 
 /** Says who can commit, while a leader is on a side without a majority. Otherwise it is empty. */
-export function commitText(split: Split, cluster: KnownNodes): string {
-  const { minorityLeader, working } = splitLeaders(split, cluster);
+export function commitText(partition: Partition, cluster: KnownNodes): string {
+  const { minorityLeader, working } = partitionLeaders(partition, cluster);
   if (minorityLeader === undefined) return "";
   return working
     ? `Only ${nameOf(working)} can commit.`

@@ -2,7 +2,7 @@
  * Reads from the event log which members have reached each other, and which have tried in vain.
  *
  * Most exporters report that a message was sent, and not that it arrived. So in a stream that shows
- * replies, a's heartbeat to b is only an attempt, and b's reply is the *contact*. `split.ts` finds
+ * replies, a's heartbeat to b is only an attempt, and b's reply is the *contact*. `partition.ts` finds
  * partitions from the result.
  */
 import { type Instant, firstIndexWhere, instant } from "../../../../viewer/core/base/index.ts";

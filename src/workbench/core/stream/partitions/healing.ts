@@ -1,4 +1,4 @@
-/** Tells from the newest messages whether the sides of a split reach each other again. */
+/** Tells from the newest messages whether the sides of a partition reach each other again. */
 import type { Instant } from "../../../../viewer/core/base/index.ts";
 import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
@@ -7,7 +7,7 @@ import { readContacts } from "./contacts.ts";
 import { pathsAcross } from "./observed-groups.ts";
 import { isReachFinal } from "./reach.ts";
 
-/** This is asked in every animation frame of a split, so only the newest records are read. */
+/** This is asked in every animation frame of a partition, so only the newest records are read. */
 const RECORDS_LIMIT = 1_000;
 
 /**

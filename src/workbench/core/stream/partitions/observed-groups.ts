@@ -13,7 +13,7 @@ import type { MemberPath } from "./contacts.ts";
 /** A group of members, given by their indexes in the list of members. */
 export type MemberGroup = readonly number[];
 
-/** How long groups must be seen apart before that counts as a split. */
+/** How long groups must be seen apart before that counts as a partition. */
 export const APART_MS = 3_000;
 /**
  * Contacts that ended within this time of each other were ended by the same cut. It allows for a

@@ -3,7 +3,7 @@ import { createClusterFixture } from "../../../../../tests/support/core/index.ts
 import { reportsOf } from "../../../../../tests/support/exporter-stream.ts";
 import { START, instant } from "../../../../viewer/core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
-import { splitAt } from "./split.ts";
+import { partitionAt } from "./partition.ts";
 
 /** c is reported as cut off at 10 s, and one message to it follows. */
 function isSplitAt(at: number, sentAt: number, outcome: "delivered" | "dropped"): boolean {
@@ -24,7 +24,9 @@ function isSplitAt(at: number, sentAt: number, outcome: "delivered" | "dropped")
     outcome,
   });
 
-  return splitAt(fixture.eventLog, reduce(EMPTY_CLUSTER, cut, START), instant(at)) !== undefined;
+  return (
+    partitionAt(fixture.eventLog, reduce(EMPTY_CLUSTER, cut, START), instant(at)) !== undefined
+  );
 }
 
 it("waits an election timeout if only one side loses messages", () => {
@@ -54,7 +56,7 @@ function sidesAfterHealing(at: number): readonly (readonly string[])[] | undefin
 
   const cut = reduce(EMPTY_CLUSTER, { type: "state", nodes, origin: { reach } }, START);
   const healed = reduce(cut, { type: "state", nodes }, instant(10_000));
-  return splitAt(fixture.eventLog, healed, instant(at))?.sides.map(({ members }) => members);
+  return partitionAt(fixture.eventLog, healed, instant(at))?.sides.map(({ members }) => members);
 }
 
 it("takes silence for a split only once the members have had time to meet after a healed cut", () => {

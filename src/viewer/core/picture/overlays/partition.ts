@@ -1,7 +1,7 @@
 /** A network split, which the graph draws as a divide between its sides. */
 import { type Instant, formatWholeSeconds, since } from "../../base/index.ts";
 
-export interface SplitSide {
+export interface PartitionSide {
   /** The uuids of the members on this side. */
   readonly members: readonly string[];
   readonly voters: number;
@@ -11,9 +11,9 @@ export interface SplitSide {
   readonly share: "majority" | "minority" | undefined;
 }
 
-export interface Split {
+export interface Partition {
   /** The sides, at least two. A node that is down, or shows no sign of life, is on none of them. */
-  readonly sides: readonly SplitSide[];
+  readonly sides: readonly PartitionSide[];
   /** The number of voters in the whole cluster. */
   readonly voters: number;
   /**
@@ -31,12 +31,12 @@ export interface Split {
 }
 
 /**
- * The label for a split: "cut for 14 s", or "no messages across" if no cut was reported. Without
+ * The label for a partition: "cut for 14 s", or "no messages across" if no cut was reported. Without
  * `at`, the duration is left out.
  */
-export function cutText(split: Split, at: Instant | undefined): string {
-  const { evidence, beganUnseen } = split;
+export function cutText(partition: Partition, at: Instant | undefined): string {
+  const { evidence, beganUnseen } = partition;
   if (evidence === "no messages" || evidence === "no replies") return `${evidence} across`;
-  const age = at === undefined ? "" : formatWholeSeconds(since(split.since, at));
+  const age = at === undefined ? "" : formatWholeSeconds(since(partition.since, at));
   return age === "" ? "cut" : `cut for ${beganUnseen ? "at least " : ""}${age}`;
 }

@@ -1,0 +1,20 @@
+export {
+  PARTITION_NODES_LIMIT,
+  canBePartitioned,
+  freshCutAt,
+  reportedPartition,
+  partitionAmong,
+  partitionAt,
+  partitionDuring,
+} from "./partition.ts";
+export {
+  type PartitionLeaders,
+  commitText,
+  findCommitter,
+  partitionLeaders,
+} from "./partition-text.ts";
+export { countSidesApart } from "./healing.ts";
+export { cutNetworkOf } from "./cut-network.ts";
+export { partitionSentence } from "./partition-sentence.ts";
+export { areOnOtherSides, isOutOfReach, isReachFinal, sidesByReach } from "./reach.ts";
+export { sidesOf } from "./sides.ts";
