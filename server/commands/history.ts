@@ -320,9 +320,12 @@ async function analyseRecording(
   });
 }
 
-function hasFallenSilent({ history: { observer }, end }: RecordingHistory, stoppedAt = 0): boolean {
+function hasFallenSilent(
+  { history: { streamState }, end }: RecordingHistory,
+  stoppedAt = 0,
+): boolean {
   const age = duration(Math.max(0, stoppedAt - end));
-  return sourceFreshness(age, observer.pace.likelyInterval, observer.cluster) !== "live";
+  return sourceFreshness(age, streamState.pace.likelyInterval, streamState.cluster) !== "live";
 }
 
 /** Writes the recording that `--output` asks for. Returns an error message if that fails. */

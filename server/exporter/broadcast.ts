@@ -6,7 +6,7 @@ import {
   openDraft,
   snapshotFrame,
 } from "../../src/viewer/core/cluster/index.ts";
-import { Problems, carriedProblems } from "../../src/workbench/core/stream/observer/index.ts";
+import { Problems, carriedProblems } from "../../src/workbench/core/stream/stream-state/index.ts";
 import {
   type Frame,
   type Origin,

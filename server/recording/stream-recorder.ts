@@ -7,7 +7,7 @@ import {
   markStale,
   openDraft,
 } from "../../src/viewer/core/cluster/index.ts";
-import { Problems, carriedProblems } from "../../src/workbench/core/stream/observer/index.ts";
+import { Problems, carriedProblems } from "../../src/workbench/core/stream/stream-state/index.ts";
 import { decode } from "../../src/viewer/core/protocol/index.ts";
 import {
   LINE,

@@ -10,7 +10,7 @@ import {
   openDraft,
   snapshotFrame,
 } from "../../src/viewer/core/cluster/index.ts";
-import { Problems, carriedProblems } from "../../src/workbench/core/stream/observer/index.ts";
+import { Problems, carriedProblems } from "../../src/workbench/core/stream/stream-state/index.ts";
 import { type Message, decode, redactFrame } from "../../src/viewer/core/protocol/index.ts";
 import type { ExporterLink, StreamPosition } from "../../src/viewer/core/relay/index.ts";
 import { KeptPast } from "../../src/workbench/core/stream/merge/index.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { watchRun } from "../../tests/support/app/exporter-runs.ts";
 import { ANY_NUMBER, pattern, toldWin, winSource } from "../../tests/support/core/wins.ts";
-import { PastObserver } from "../workbench/core/history/playhead/index.ts";
+import { PastStreamState } from "../workbench/core/history/playhead/index.ts";
 import { nodeStatusText } from "../viewer/core/picture/labels/index.ts";
 import { allProblems, ongoingProblems } from "../workbench/app/store/problems.ts";
 
@@ -26,7 +26,7 @@ it.each([
 ])("the header of %s at %s says %s, also when looking back", (name, until, says) => {
   const { header, live, store } = watchRun(name, until);
   expect(header).toMatch(says);
-  const { cluster, pace } = new PastObserver(live.journal).at(live.liveTime());
+  const { cluster, pace } = new PastStreamState(live.journal).at(live.liveTime());
   expect([cluster, pace.usualInterval]).toEqual([
     store.getState().cluster,
     store.getState().usualInterval,

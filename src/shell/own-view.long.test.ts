@@ -14,7 +14,7 @@ async function open(name: string) {
 
   const readOn = () => {
     environment.pass(1_000);
-    return state().session?.journal.observer.status?.type;
+    return state().session?.journal.streamState.status?.type;
   };
 
   await expect.poll(readOn).toBe("ended");

@@ -126,7 +126,10 @@ test("the simulated demo's split is shown exactly while it lasts", { tags: "long
   for (let ms = 0; ms < 65_000; ms += 500) {
     environment.pass(500);
     const state = app.store.getState();
-    const split = partitionInView({ ...state, cluster: state.session!.journal.observer.cluster });
+    const split = partitionInView({
+      ...state,
+      cluster: state.session!.journal.streamState.cluster,
+    });
     expect(split !== undefined).toBe(world().network.groups.length > 0);
     if (split) dates.add(split.since);
   }

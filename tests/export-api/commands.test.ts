@@ -60,7 +60,7 @@ it("forgets the number that one below -1 replaces, and notes that once", () => {
   const applied = [5, -2, -3].flatMap(
     (commitIndex) => intake.receive(decode(stateWith({ commitIndex })), START).applied,
   );
-  expect(intake.observer.cluster.nodes.get("a")?.raft).toEqual({});
+  expect(intake.streamState.cluster.nodes.get("a")?.raft).toEqual({});
   expect(applied.filter(({ ok }) => !ok)).toMatchObject([{ error: { sentence: LOW_NUMBER } }]);
 });
 

@@ -1,7 +1,7 @@
 /** For tests: a session whose clock the test controls. */
 import { type Instant, instant } from "../../../src/viewer/core/base/index.ts";
-import { ObserverJournal } from "../../../src/workbench/core/stream/journal/index.ts";
-import { Observer } from "../../../src/workbench/core/stream/observer/index.ts";
+import { Journal } from "../../../src/workbench/core/stream/journal/index.ts";
+import { StreamState } from "../../../src/workbench/core/stream/stream-state/index.ts";
 import { type EventLog, createEventLog } from "../../../src/viewer/core/event-log/index.ts";
 import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
 import {
@@ -23,7 +23,7 @@ export function fakeSession(
     name,
     eventLog,
     fullEventLog: eventLog,
-    journal: new ObserverJournal(new Observer(), eventLog),
+    journal: new Journal(new StreamState(), eventLog),
     playheadTime,
     liveTime: playheadTime,
     showLive: () => undefined,

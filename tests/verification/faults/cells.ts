@@ -55,7 +55,7 @@ export function scoreCells(run: Run, slackMs: number = SLACK_MS): CellScore {
     }
 
     const logs = history.logsAt(at);
-    const nodes = [...inbox.journal.observer.known.nodes.values()];
+    const nodes = [...inbox.journal.streamState.known.nodes.values()];
     const depth = second === run.seconds.at(-1) ? Infinity : NEWEST_CELLS;
     const shown = nodes.map(({ uuid, commonName }) => {
       return { member: commonName ?? uuid, log: logs.members.get(uuid), logs, t: second.ts };

@@ -16,7 +16,7 @@ type Picture = Screen["frame"]["picture"];
 function brokenBy(spoil: (screen: Screen, truth: Cluster) => Partial<Screen>): readonly string[] {
   const { mistakes } = judge(STREAM, (screen, page) => ({
     ...screen,
-    ...spoil(screen, page.staged.session.journal.observer.cluster),
+    ...spoil(screen, page.staged.session.journal.streamState.cluster),
   }));
   return [...mistakes.keys()];
 }

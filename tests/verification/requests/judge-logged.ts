@@ -147,7 +147,7 @@ export function judgeLogged(trial: LoggedTrial, told = readLogged(trial)): Judge
 function sumOf(session: Session, entry: EntryId, last: number): string {
   const replay = writeReplayOf(session, entry);
   const end = writeReplayOf(session, { ...entry, index: last })?.steps.at(-1);
-  const sum = replay && end && sumUpBurst(replay, last, end, session.journal.observer.cluster);
+  const sum = replay && end && sumUpBurst(replay, last, end, session.journal.streamState.cluster);
   return sum ? `${sum.headline} ${sum.explanation}` : "";
 }
 

@@ -62,8 +62,8 @@ function listPossible({ controls, watcher }: PlayedDemo): readonly string[] {
     members.slice(n + 1).map((peer) => `${uuid}:${peer.uuid}`),
   );
   const cut = new Set(cutLinks.map((pair) => pair.join(":")));
-  const unanswered = requestsOf(watcher.page.live.journal.observer.cluster).filter(({ request }) =>
-    canRetry(request),
+  const unanswered = requestsOf(watcher.page.live.journal.streamState.cluster).filter(
+    ({ request }) => canRetry(request),
   );
 
   return [

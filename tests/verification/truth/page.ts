@@ -143,7 +143,7 @@ export class Page {
 
   /** The ongoing one, as long as its card says, and those that ended since the last call. */
   newLeaderlessClaims(): readonly LeaderlessClaim[] {
-    const { cluster, pace } = this.#inbox.journal.observer;
+    const { cluster, pace } = this.#inbox.journal.streamState;
     if (this.#isStillCalm(cluster.nodes)) return [];
 
     this.#calm = cluster.leaderlessSince === undefined ? cluster.nodes : undefined;

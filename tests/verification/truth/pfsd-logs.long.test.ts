@@ -13,7 +13,7 @@ function watchRun(run: string, hosts?: readonly number[]) {
   const { start, frames } = mergeRun(run, hosts && { hosts });
   const { inbox, history } = watchLog();
   for (const frame of frames) inbox.onFrame(frame);
-  const { nodes } = inbox.journal.observer.cluster;
+  const { nodes } = inbox.journal.streamState.cluster;
   const names = (...steps: readonly (MemberMoment | undefined)[]): string =>
     steps.map((step) => nodes.get(step?.member ?? "")?.commonName).join(" ");
   return { run, start, history, nodes, names };

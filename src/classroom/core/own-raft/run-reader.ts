@@ -2,7 +2,7 @@
 import { type Instant, START, instant } from "../../../viewer/core/base/index.ts";
 import { type CheckReport, type CheckResult, StreamCheck } from "../check/index.ts";
 import { Settling } from "../conventions/index.ts";
-import { Observer } from "../../../workbench/core/stream/observer/index.ts";
+import { StreamState } from "../../../workbench/core/stream/stream-state/index.ts";
 import { testMarkOf } from "../printed/index.ts";
 import { type Frame, type Message, decode } from "../../../viewer/core/protocol/index.ts";
 import { RunBuilder } from "./run-builder.ts";
@@ -19,11 +19,11 @@ const TICK_MS = 0.001;
 export class RunReader {
   readonly #check = new StreamCheck();
   readonly #settling: Settling = new Settling(() => {
-    this.#observer = new Observer();
+    this.#streamState = new StreamState();
     this.#runs = [];
     this.#builder = new RunBuilder(START, this.#settling.conventions);
   });
-  #observer = new Observer();
+  #streamState = new StreamState();
   #runs: TestRun[] = [];
   #builder = new RunBuilder(START, this.#settling.conventions);
   #at = START;
@@ -76,12 +76,12 @@ export class RunReader {
 
     // Handle the mark first, so that a node which the test stops is not reported as going down.
     if (mark !== undefined) builder.onMark(mark, at);
-    this.#observer.apply({ ok: true, value: message }, at, ({ after }) => {
+    this.#streamState.apply({ ok: true, value: message }, at, ({ after }) => {
       if (after !== undefined) builder.onNode(after, at);
     });
 
     if (isMembers) {
-      for (const node of this.#observer.cluster.nodes.values()) builder.onNode(node, at);
+      for (const node of this.#streamState.cluster.nodes.values()) builder.onNode(node, at);
     }
 
     if (mark !== undefined) return;

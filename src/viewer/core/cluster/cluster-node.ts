@@ -1,4 +1,4 @@
-/** A node as an observer knows it, which may differ from the truth, with its status and name. */
+/** A node as the stream shows it, which may differ from the truth, with its status and name. */
 import { type Instant, displayText } from "../base/index.ts";
 import {
   type NodeFlag,

@@ -1,5 +1,5 @@
 /**
- * A *draft* is a mutable copy of the cluster. The observer keeps one open for a whole burst of
+ * A *draft* is a mutable copy of the cluster. The stream state keeps one open for a whole burst of
  * messages. That copies the nodes only once, so 20,000 changes a second stay cheap.
  */
 import type { Instant } from "../base/index.ts";

@@ -1,6 +1,6 @@
 /**
- * A message with what Raftglass has inferred about it. `Observer.interpret` adds these fields, the
- * journal stores them, and `Observer.apply` and the reducer read them. They are never on the wire:
+ * A message with what Raftglass has inferred about it. `StreamState.interpret` adds these fields, the
+ * journal stores them, and `StreamState.apply` and the reducer read them. They are never on the wire:
  * `decode` doesn't read them, and `encode` doesn't write them.
  */
 import type { Instant } from "../base/index.ts";

@@ -98,7 +98,7 @@ function applyNodeChange(
   // would be empty once all of its original members had been replaced.
   const isListed = draft.counts.listed > 0 && !draft.nodes.has(message.node.uuid);
 
-  // These are not from the exporter: `Observer.interpret` adds them.
+  // These are not from the exporter: `StreamState.interpret` adds them.
   const { quietMs, deposedBy, view, hearsay, isUnheard, isInferred } = message;
   const context = { at, isListed, quietMs, deposedBy, view, hearsay, isUnheard, isInferred };
   upsertNodes(draft, [message.node], context, onChange);

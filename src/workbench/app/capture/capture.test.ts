@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { decode, encode } from "../../../viewer/core/protocol/index.ts";
 import { instant } from "../../../viewer/core/base/index.ts";
-import { ObserverJournal } from "../../core/stream/journal/index.ts";
-import { Observer } from "../../core/stream/observer/index.ts";
+import { Journal } from "../../core/stream/journal/index.ts";
+import { StreamState } from "../../core/stream/stream-state/index.ts";
 import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
 import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
 import { type Session, type SourceName, createAppStore, Attachments } from "../store/index.ts";
@@ -29,12 +29,12 @@ function watched(
 ) {
   const environment = new FakeEnvironment();
   const store = createAppStore();
-  const belief = new Observer<SourceStatus>();
+  const belief = new StreamState<SourceStatus>();
   let tap: Tap | undefined;
 
   const session: Session = {
     ...fakeSession(() => instant(environment.now()), name),
-    journal: new ObserverJournal(belief),
+    journal: new Journal(belief),
     attachments: new Attachments(),
     setTap: (listener) => {
       tap = listener;

@@ -115,7 +115,7 @@ export class Capture {
       output,
       header: this.#header(session),
       at: session.liveTime(),
-      opening: openingLines(liveKeyframe(session), session.journal.observer.status),
+      opening: openingLines(liveKeyframe(session), session.journal.streamState.status),
       clock: this.#clock,
       onEnd: (recorded) => this.#ended(recorded),
     });
@@ -265,7 +265,7 @@ export class Capture {
     const tap = createTap(
       (line) => this.#add(line),
       () => void this.state.getState().recorder?.stop(captureText.end.streamEnded),
-      this.#session.journal.observer.status,
+      this.#session.journal.streamState.status,
     );
 
     this.#session.setTap({

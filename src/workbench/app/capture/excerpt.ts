@@ -1,7 +1,7 @@
 /** Cuts an excerpt out of the open source, as a recording of its own. */
 import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { carriedProblems } from "../../core/stream/observer/index.ts";
-import { PastObserver } from "../../core/history/playhead/index.ts";
+import { carriedProblems } from "../../core/stream/stream-state/index.ts";
+import { PastStreamState } from "../../core/history/playhead/index.ts";
 import {
   LINE,
   type RecordingHeader,
@@ -57,9 +57,9 @@ export async function excerptOf(
   const to = instant(Math.min(options.to, liveTime));
   const wanted = instant(Math.max(0, options.from));
   const { from: oldest = 0, lines: recentLines } = name.type === "live" ? recent.reaching(to) : {};
-  const pastObserver = new PastObserver<SourceStatus>(session.journal);
-  const from = instant(Math.min(to, Math.max(wanted, oldest, pastObserver.from)));
-  const past = pastObserver.at(from);
+  const pastState = new PastStreamState<SourceStatus>(session.journal);
+  const from = instant(Math.min(to, Math.max(wanted, oldest, pastState.from)));
+  const past = pastState.at(from);
   const stored = run ?? session.recording;
   const all = recentLines ?? (await stored?.between(from, to))?.map(recordedLineOf) ?? [];
 

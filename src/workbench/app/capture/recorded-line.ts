@@ -1,7 +1,7 @@
 /** Turns what a live source sends into the lines of a recording, and keeps the last ones. */
 import { type Instant, START } from "../../../viewer/core/base/index.ts";
 import type { DecodeError } from "../../../viewer/core/protocol/index.ts";
-import { carriedProblems } from "../../core/stream/observer/index.ts";
+import { carriedProblems } from "../../core/stream/stream-state/index.ts";
 import { LINE, type LineKind, delayText, keyframeOf } from "../../core/stream/recording/index.ts";
 import type { Tap } from "../sources/index.ts";
 import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
@@ -56,7 +56,7 @@ export function createTap(
 /** Returns a keyframe: one frame with the cluster's newest state and its ongoing problems. */
 export function liveKeyframe(session: Session): string | undefined {
   const carried = carriedProblems(session.problems, session.liveTime());
-  return keyframeOf(session.journal.observer.cluster, carried);
+  return keyframeOf(session.journal.streamState.cluster, carried);
 }
 
 /** Returns a recording's first lines: the cluster's state, and a gap if the connection is lost. */

@@ -330,7 +330,7 @@ export class SavedSessions {
       source: withoutToken(exporters?.watched() ?? (name.type === "live" ? name.url : "")),
       keyframe: () => liveKeyframe(session),
       // A later keyframe would delay the frames that are dated back, such as those that fill a gap.
-      now: () => instant(Math.max(began, journal.observer.lastFrameAt ?? began)),
+      now: () => instant(Math.max(began, journal.streamState.lastFrameAt ?? began)),
       wall: () => this.#clock.wall(),
       unixTimeAt: (at) => session.unixTimeAt?.(at) ?? this.#clock.wall(),
       compress: (text) => deflateText(text, "gzip"),

@@ -60,7 +60,7 @@ export class SessionOutline {
   /** Undefined while no member is known. */
   resumePoint(writer: SessionWriter, unixTime: number): ResumePoint | undefined {
     const { session } = this;
-    const { status, lastFrameAt, known } = session.journal.observer;
+    const { status, lastFrameAt, known } = session.journal.streamState;
     if (known.nodes.size === 0 || lastFrameAt === undefined) return undefined;
 
     const now = session.liveTime();

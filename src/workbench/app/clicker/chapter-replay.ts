@@ -1,6 +1,6 @@
 /** Finds a chapter's replay in the recording, and makes the chapter's slides of its steps. */
 import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { PastObserver } from "../../core/history/playhead/index.ts";
+import { PastStreamState } from "../../core/history/playhead/index.ts";
 import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import { REACTION_MS } from "../../../viewer/core/protocol/index.ts";
 import { replayOf, sessionElections } from "../slow-motion/index.ts";
@@ -122,7 +122,7 @@ function pickStep(steps: readonly ReplayStep[], { step }: Slide): ReplayStep | u
 /** The cluster at the chapter's time, without arrows. Having no parts, it has no link of its own. */
 function firstPicture(session: Session, { time }: Chapter): ReplayStep {
   const at = instantOf(session, time);
-  const { cluster } = new PastObserver(session.journal).at(at);
+  const { cluster } = new PastStreamState(session.journal).at(at);
   const empty = { parts: [], changes: [], messages: [], requests: [], tallies: [] };
   return {
     ...empty,

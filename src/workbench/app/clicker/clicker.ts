@@ -83,7 +83,7 @@ export class Clicker {
   #look(wall: number): void {
     const { session, time, slowMotion, isSharing } = this.#store.getState();
     if (session === undefined || session.isReplaying?.()) return;
-    if (!session.journal.observer.cluster.isDescribed) return;
+    if (!session.journal.streamState.cluster.isDescribed) return;
 
     const isRecording = session.name.type === "recording";
     const at = isRecording ? session.playheadTime() : session.liveTime();
@@ -203,7 +203,7 @@ export class Clicker {
 
     withWrites(this.#store, ({ writeReplayOf }) => {
       const end = writeReplayOf(session, { ...entry, index: last })?.steps.at(-1);
-      const sum = end && sumUpBurst(replay, last, end, session.journal.observer.cluster);
+      const sum = end && sumUpBurst(replay, last, end, session.journal.streamState.cluster);
       if (sum) replaceReplay({ ...replay, steps: [...steps, sum], isComplete: true });
     });
   }

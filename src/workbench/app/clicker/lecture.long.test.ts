@@ -46,7 +46,7 @@ function look({ store } = whole) {
   return { ...slowMotion, worded, said, isQuestion: isAsking(store.getState()) };
 }
 
-const nameOf = (uuid: string) => whole.live.journal.observer.cluster.nodes.get(uuid)?.commonName;
+const nameOf = (uuid: string) => whole.live.journal.streamState.cluster.nodes.get(uuid)?.commonName;
 
 /** What a step's picture has, whatever its words are. */
 function factsOf({ at, cluster, messages, write }: ReplayStep) {
@@ -58,7 +58,7 @@ function factsOf({ at, cluster, messages, write }: ReplayStep) {
 
 /** Reads the recording on, up to `until` ms. */
 function read({ store, live, inbox, advance }: ReturnType<typeof fakePage>, until = Infinity) {
-  const from = live.journal.observer.cluster.isDescribed ? live.liveTime() : -Infinity;
+  const from = live.journal.streamState.cluster.isDescribed ? live.liveTime() : -Infinity;
   Object.assign(live, { unixTimeAt: (at: number) => start + at });
   for (const { at, text } of entries.filter((each) => each.at > from && each.at <= until)) {
     if (at - live.liveTime() < 1_000) inbox.onFrame({ at: instant(at), wire: text });

@@ -20,7 +20,7 @@ test("a lecture on five pfsd daemons stops at each win, write and return, and at
     advance(at, text);
     finder ??= new StopFinder(live, instant(at));
     for (const stop of finder.take(live, instant(at))) {
-      const nameOf = memberNames(live, live.journal.observer.cluster);
+      const nameOf = memberNames(live, live.journal.streamState.cluster);
       told.push(
         stop.type === "election"
           ? `${nameOf(stop.election.winner ?? "")} wins term ${stop.election.leadership?.term}`

@@ -5,7 +5,7 @@ import { selectionText } from "../ui/actions/index.ts";
 
 /** Whom “Read” asks if no member is selected: the newest leader, or else a member that runs. */
 export function defaultReader({ demo, session }: AppState): string | undefined {
-  const live = session?.journal.observer.cluster;
+  const live = session?.journal.streamState.cluster;
   const members = (demo?.members ?? []).flatMap(({ uuid }) => live?.nodes.get(uuid) ?? []);
   const [leader] = members
     .filter((node) => statusOf(node) === "leader")

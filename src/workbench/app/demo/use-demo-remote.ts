@@ -20,9 +20,9 @@ const CONFLICT = 409;
  * paused.
  */
 function liveStates({ session }: AppState): string | undefined {
-  const observer = session?.journal.observer;
-  if (observer?.status?.type !== "open") return undefined;
-  return Array.from(observer.cluster.nodes.values(), (node) =>
+  const streamState = session?.journal.streamState;
+  if (streamState?.status?.type !== "open") return undefined;
+  return Array.from(streamState.cluster.nodes.values(), (node) =>
     [node.role, node.isInactive, ...node.flags].join(),
   ).join();
 }

@@ -5,7 +5,7 @@ import {
   type PictureInput,
   createSceneComposer,
 } from "../../../viewer/core/picture/scene/index.ts";
-import { ElectionTimers } from "../../core/stream/observer/index.ts";
+import { ElectionTimers } from "../../core/stream/stream-state/index.ts";
 import { ScenePainter } from "../../../viewer/app/paint/index.ts";
 import { GraphCanvas } from "../../../viewer/app/graph/graph-canvas.ts";
 import { TimerLayer } from "../../../viewer/app/graph/timer-layer.ts";

@@ -116,7 +116,7 @@ class PastPlayhead extends ClockPlayhead {
   override fork(playsOn = this.clock.isPlaying && this.clock.speed > 0): void {
     this.pause();
     if (!this.#isOpen) return;
-    this.#simulation.fork(playsOn, this.#past.observer, () => this.pauseLive());
+    this.#simulation.fork(playsOn, this.#past.streamState, () => this.pauseLive());
   }
 
   publish(wall: number): number {
@@ -165,7 +165,7 @@ class PastPlayhead extends ClockPlayhead {
 
   /** Whether the source is fully loaded. It is false only while a recording is being read. */
   get #isRead(): boolean {
-    return this.#hasLive || this.#live.journal.observer.status?.type === "ended";
+    return this.#hasLive || this.#live.journal.streamState.status?.type === "ended";
   }
 
   /** Keeps the playhead from running ahead of what has been read. */
@@ -320,19 +320,19 @@ class PausedSimulation {
 
   /**
    * Makes the simulation continue from the instant in view, and drops what came later. `past` is
-   * the observer's state at that instant. `onReady` is called once the simulation has gone back
+   * the stream state at that instant. `onReady` is called once the simulation has gone back
    * there.
    */
-  fork(playsOn: boolean, past: Session["journal"]["observer"], onReady: () => void): void {
+  fork(playsOn: boolean, past: Session["journal"]["streamState"], onReady: () => void): void {
     if (this.#isForking) return;
     this.#isForking = true;
-    const observer = past.copy();
+    const streamState = past.copy();
     const { controls, journal } = this.#live;
 
     controls?.fork(playsOn, () => {
-      // Restore the observer's earlier state. The simulation has sent the nodes' states again, but
+      // Restore the earlier stream state. The simulation has sent the nodes' states again, but
       // not how long each has been in its state.
-      journal.observer.copyFrom(observer);
+      journal.streamState.copyFrom(streamState);
       journal.cut(this.#live.liveTime());
       onReady();
     });

@@ -1,6 +1,6 @@
 /** Rebuilds the state that the store had at an earlier instant. */
 import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { PastObserver, createPastEventLog } from "../../core/history/playhead/index.ts";
+import { PastStreamState, createPastEventLog } from "../../core/history/playhead/index.ts";
 import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
 import { type Session, type AppState, lastConfirmation } from "../store/index.ts";
 import { describeConnection } from "../ui/status/index.ts";
@@ -18,16 +18,16 @@ type ObservedFields = Pick<
 export class PlayheadState {
   readonly eventLog;
   readonly #live: Session;
-  readonly #past: PastObserver<SourceStatus>;
+  readonly #past: PastStreamState<SourceStatus>;
   /** The state `RATE_MS` before the playhead. The difference in messages gives the rate. */
-  readonly #before: PastObserver<SourceStatus>;
+  readonly #before: PastStreamState<SourceStatus>;
   #at = instant(0);
 
   constructor(live: Session) {
     this.#live = live;
     this.eventLog = createPastEventLog(live.fullEventLog);
-    this.#past = new PastObserver(live.journal);
-    this.#before = new PastObserver(live.journal);
+    this.#past = new PastStreamState(live.journal);
+    this.#before = new PastStreamState(live.journal);
   }
 
   /**
@@ -45,7 +45,7 @@ export class PlayheadState {
   }
 
   get observed(): ObservedFields {
-    const { cluster, status, lastFrameAt, openedAt, lastMessageAt, pace } = this.observer;
+    const { cluster, status, lastFrameAt, openedAt, lastMessageAt, pace } = this.streamState;
     return {
       cluster,
       status,
@@ -58,7 +58,7 @@ export class PlayheadState {
 
   /** The fields that tables show, updated a few times a second. */
   get tables(): Pick<AppState, "tableCluster" | "version" | "counts"> {
-    const { cluster, messageCounts } = this.observer;
+    const { cluster, messageCounts } = this.streamState;
     const since = instant(Math.max(this.from, this.#at - RATE_MS));
     const received = messageCounts.total - this.#before.at(since).messageCounts.total;
     const rate = (received * 1_000) / Math.max(MIN_RATE_MS, this.#at - since);
@@ -71,7 +71,9 @@ export class PlayheadState {
 
   /** The number of messages that arrived after the instant in view. */
   get newMessages(): number {
-    return this.#live.journal.observer.messageCounts.total - this.observer.messageCounts.total;
+    return (
+      this.#live.journal.streamState.messageCounts.total - this.streamState.messageCounts.total
+    );
   }
 
   /** Describes the connection as it was at the instant in view, as if that instant were live. */
@@ -81,8 +83,8 @@ export class PlayheadState {
     return describeConnection({ ...state, ...this.observed, session }, this.#at);
   }
 
-  /** The observer as of the instant in view. The next move changes it, so copy it to keep it. */
-  get observer() {
+  /** The stream state as of the instant in view. The next move changes it, so copy it to keep it. */
+  get streamState() {
     return this.#past.at(this.#at);
   }
 }

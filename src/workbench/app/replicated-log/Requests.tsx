@@ -12,7 +12,7 @@ import "./requests.css";
 export function hasRequests({ session, demo }: AppState): boolean {
   return (
     demo !== undefined ||
-    (session !== undefined && requestsOf(session.journal.observer.cluster).length > 0)
+    (session !== undefined && requestsOf(session.journal.streamState.cluster).length > 0)
   );
 }
 

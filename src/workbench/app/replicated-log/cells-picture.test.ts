@@ -17,7 +17,7 @@ function captionOf(terms: readonly number[]): string | undefined {
 
   send(1, { type: "state", nodes });
   const context = {
-    cluster: inbox.journal.observer.cluster,
+    cluster: inbox.journal.streamState.cluster,
     partition: undefined,
     isLastKnown: false,
   };
@@ -48,7 +48,7 @@ it.each([
 
   send(1, { type: "state", nodes });
   const context = {
-    cluster: inbox.journal.observer.cluster,
+    cluster: inbox.journal.streamState.cluster,
     partition: undefined,
     isLastKnown: false,
   };
@@ -70,7 +70,7 @@ function pictureOfCopies(terms: readonly number[], commitIndex: number, conteste
   const members = new Map(terms.map((term, index) => [`n${index}`, logOf(term)]));
   const committed = runs.filter(({ last }) => last <= commitIndex);
   const context = {
-    cluster: inbox.journal.observer.cluster,
+    cluster: inbox.journal.streamState.cluster,
     partition: undefined,
     isLastKnown: false,
   };

@@ -27,7 +27,7 @@ function append(prevLogIndex: number, ...fields: readonly object[]): Message {
 
 function shown({ inbox, history }: ReturnType<typeof watchLog>, at = 1_000) {
   const context = {
-    cluster: inbox.journal.observer.cluster,
+    cluster: inbox.journal.streamState.cluster,
     partition: undefined,
     isLastKnown: false,
   };
@@ -71,7 +71,7 @@ it("forgets the names of a past that was rewound", () => {
   watched.send(10, append(1, { label: "x = 1" }));
   expect(shown(watched).names).toEqual(["x = 1"]);
   watched.inbox.onCut(instant(5));
-  watched.send(5, snapshotOf(watched.inbox.journal.observer.known));
+  watched.send(5, snapshotOf(watched.inbox.journal.streamState.known));
   watched.send(10, append(1, {}));
   expect(shown(watched).names).toEqual([]);
 });
@@ -83,7 +83,7 @@ it("names entries for a late viewer, and for a recording that begins later still
   ];
   const first = watch("mine", { lastEntries });
   const second = watchLog();
-  second.send(0, snapshotOf(first.inbox.journal.observer.known));
+  second.send(0, snapshotOf(first.inbox.journal.streamState.known));
   expect([first, second].map((each) => shown(each).names)).toEqual([["x = 1"], ["x = 1"]]);
 });
 

@@ -14,7 +14,7 @@ import { ViewWindow } from "./view-window.ts";
 const { live } = watchRun("pfsd-five-host-2");
 const replays = sessionHistory(live).elections.flatMap(
   (span) =>
-    replayElection(live.fullEventLog, live.journal.observer.cluster, span, (uuid) => uuid) ?? [],
+    replayElection(live.fullEventLog, live.journal.streamState.cluster, span, (uuid) => uuid) ?? [],
 );
 const measure = (text: string, { size }: { size: number }): number => text.length * size * 0.6;
 

@@ -54,7 +54,7 @@ export class SequenceLines {
 
   update(view: ViewWindow, replay?: Replay): void {
     const { tracks } = this.history.read({
-      cluster: this.#journal.observer.cluster,
+      cluster: this.#journal.streamState.cluster,
       until: this.eventLog.next,
     });
     if (tracks.byName !== this.#tracks) this.#readNames(tracks);

@@ -30,14 +30,14 @@ export interface LinkFacts {
 export function linkPageOf(state: AppState): LinkPage {
   const { href } = window.location;
   const isOfDaemon = readMetaTag("raftglass-server") === "daemon";
-  const observer = state.session?.journal.observer;
+  const streamState = state.session?.journal.streamState;
 
   return linkPage({
     href,
     served: isOfDaemon ? serverFacts().exporter : undefined,
     watched: watchedUrl(state),
-    listed: observer?.cluster.origin?.exporters ?? [],
-    isConnected: observer?.status?.type === "open",
+    listed: streamState?.cluster.origin?.exporters ?? [],
+    isConnected: streamState?.status?.type === "open",
   });
 }
 

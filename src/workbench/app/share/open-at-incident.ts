@@ -46,7 +46,7 @@ function namedElectionInstant(session: Session, savedQuery: string): Instant | u
 /** Undefined for a recording that plays from its beginning. Only a shared time range loops. */
 function openingInstant(session: Session): Instant | undefined {
   const last = session.liveTime();
-  const isOfLogs = isFromLogs(session.journal.observer.cluster);
+  const isOfLogs = isFromLogs(session.journal.streamState.cluster);
   // Like the logs themselves, their whole history opens at its end.
   if (session.recording?.loops !== true) return isOfLogs ? last : undefined;
 

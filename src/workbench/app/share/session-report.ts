@@ -16,7 +16,7 @@ import type { TimeRange } from "./time-range.ts";
 /** Reports on a time range, extended to cover all its incidents from beginning to end. */
 export function incidentExportOf(session: Session, timeRange: TimeRange): IncidentExport {
   const { fullEventLog, journal } = session;
-  const { cluster } = journal.observer;
+  const { cluster } = journal.streamState;
 
   // End just after the last message, because the history includes an instant only once it is over.
   const until = instant(Math.max(session.liveTime(), fullEventLog.lastAt + 0.001));
@@ -50,7 +50,7 @@ function silencesOf(session: Session): readonly Incident[] {
   const now = session.liveTime();
   const behindSince = session.behindSince?.();
   const begin = behindSince ?? confirmedTime(session, now);
-  if (begin >= now || session.journal.observer.status?.type !== "open") return gaps;
+  if (begin >= now || session.journal.streamState.status?.type !== "open") return gaps;
 
   const lasting = { type: "gap", begin, wasConnected: true } as const;
   return [

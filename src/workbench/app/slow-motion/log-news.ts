@@ -66,7 +66,7 @@ export function findLastWrite(session: Session, now: Instant): LogNews | undefin
   const newest = history.write({ index: last, term });
   if (!isSeenWrite(first) || !isSeenWrite(newest)) return undefined;
 
-  const nameOf = memberNames(session, session.journal.observer.cluster);
+  const nameOf = memberNames(session, session.journal.streamState.cluster);
   return { ...aboutWrites(writes), ...describeCommit(writes, first, nameOf) };
 }
 
@@ -84,7 +84,7 @@ export function findDrawnWrite(session: Session, now: Instant): LogNews | undefi
   if (appended.at > now || committed.at <= now) return undefined;
 
   const write = { ...facts, last: facts.index, at: appended.at };
-  const nameOf = memberNames(session, session.journal.observer.cluster);
+  const nameOf = memberNames(session, session.journal.streamState.cluster);
   return { ...aboutWrites(write), ...describeTaking(facts, nameOf, "not yet committed.") };
 }
 
@@ -164,7 +164,7 @@ export function findWritesToName(
 function findSnapshot(session: Session, now: Instant): LogNews | undefined {
   if (!session.journal.logTape.hasSnapshots) return undefined;
 
-  const nameOf = memberNames(session, session.journal.observer.cluster);
+  const nameOf = memberNames(session, session.journal.streamState.cluster);
   const snapshot = describeSnapshot(replicatedLogOf(session).logsAt(now), nameOf);
   if (snapshot === undefined) return undefined;
 

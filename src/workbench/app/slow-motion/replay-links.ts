@@ -290,7 +290,7 @@ export function whenRead(
 }
 
 export function isRead({ name, journal }: Session): boolean {
-  const { status, cluster } = journal.observer;
+  const { status, cluster } = journal.streamState;
   return name.type === "recording" ? status?.type === "ended" : cluster.isDescribed;
 }
 

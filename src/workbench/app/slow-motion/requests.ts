@@ -1,6 +1,6 @@
 /** Tells and replays the write requests of a source that reports no log. */
 import { type Instant, firstIndexWhere, instant } from "../../../viewer/core/base/index.ts";
-import { PastObserver } from "../../core/history/playhead/index.ts";
+import { PastStreamState } from "../../core/history/playhead/index.ts";
 import type { RequestReplay } from "../../core/history/tell/election-replay/index.ts";
 import {
   describeBurst,
@@ -47,7 +47,7 @@ export function findLastRequest(
 /** The replay of the first request that was received at this instant. */
 export function requestReplayOf(session: Session, at: Instant): RequestReplay | undefined {
   const { journal, fullEventLog: eventLog } = session;
-  const past = new PastObserver(journal);
+  const past = new PastStreamState(journal);
   const end = eventLog.seqAt(instant(at + TOLERANCE_MS));
   const request = [...findRequestsAmong(eventLog, eventLog.seqAt(at), end)].at(-1);
   if (request?.at !== at || at < past.from) return undefined;

@@ -23,7 +23,7 @@ export function sessionElections(session: Session): readonly Election[] {
 }
 
 export function replayOf(session: Session, span: Election): ElectionReplay | undefined {
-  const { cluster } = session.journal.observer;
+  const { cluster } = session.journal.streamState;
   const nameOf = memberNames(session, cluster);
   const replay = replayElection(session.fullEventLog, cluster, span, nameOf);
   return replay && session.timers ? withTimerStep(replay, session.timers, nameOf) : replay;

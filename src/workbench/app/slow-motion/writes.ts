@@ -1,6 +1,6 @@
 /** Replays the writes and the returns of the open source. The page loads this on first use. */
 import type { Instant } from "../../../viewer/core/base/index.ts";
-import { PastObserver } from "../../core/history/playhead/index.ts";
+import { PastStreamState } from "../../core/history/playhead/index.ts";
 import type { WriteReplay } from "../../core/history/tell/election-replay/index.ts";
 import { type ReturnReplay, replayReturn } from "../../core/history/tell/return-replay/index.ts";
 import { SlideSource } from "../../core/history/tell/slide/index.ts";
@@ -13,7 +13,7 @@ import { replicatedLogOf } from "../store/replicated-log.ts";
 import { memberNames } from "../ui/session-history.ts";
 
 export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | undefined {
-  const { cluster } = session.journal.observer;
+  const { cluster } = session.journal.streamState;
   const nameOf = memberNames(session, cluster);
   const elections = wonElections(session);
 
@@ -33,9 +33,9 @@ export function returnReplayOf(session: Session, at: Instant): ReturnReplay | un
   const { journal, fullEventLog: eventLog } = session;
   const history = replicatedLogOf(session);
   const found = history.returnsUntil(at).at(-1);
-  if (found?.at !== at || at < new PastObserver(journal).from) return undefined;
+  if (found?.at !== at || at < new PastStreamState(journal).from) return undefined;
 
-  const nameOf = memberNames(session, journal.observer.cluster);
+  const nameOf = memberNames(session, journal.streamState.cluster);
   return replayReturn(found, { slides: new SlideSource(journal, history), eventLog, nameOf });
 }
 

@@ -15,12 +15,12 @@ function needsNoConfirmation(name: SourceName | undefined, cluster: Cluster): bo
 /** The last instant at which the newest state was confirmed; `now` while messages keep coming. */
 export function confirmedTime(session: Session, now = session.liveTime()): Instant {
   const { name, journal } = session;
-  const { lastMessageAt, lastFrameAt, pace } = journal.observer;
+  const { lastMessageAt, lastFrameAt, pace } = journal.streamState;
   const arrivedAt = lastMessageAt ?? lastFrameAt;
-  if (needsNoConfirmation(name, journal.observer.cluster) || arrivedAt === undefined) return now;
+  if (needsNoConfirmation(name, journal.streamState.cluster) || arrivedAt === undefined) return now;
 
   const age = since(arrivedAt, now);
-  const isFresh = sourceFreshness(age, pace.usualInterval, journal.observer.cluster) === "live";
+  const isFresh = sourceFreshness(age, pace.usualInterval, journal.streamState.cluster) === "live";
   return isFresh && !isBehindAt(session, now) ? (sleepBefore(session, now) ?? now) : arrivedAt;
 }
 

@@ -107,7 +107,7 @@ function receivingPhase(
   if (stillSends) return { type: "unread", freshness, from };
 
   // A starved page may have read a later message, and not have put it into the store yet.
-  const readAt = session?.journal?.observer.lastMessageAt ?? from;
+  const readAt = session?.journal?.streamState.lastMessageAt ?? from;
   const waited = session?.waited?.(readAt, now) ?? age;
   // The page is behind if the silence is a usual interval without its own delays. A stall of only the
   // browser's network process looks like a broken network instead.
@@ -126,7 +126,7 @@ export function findQuietCluster(facts: ConnectionFacts, phase: OpenPhase): Clus
   const isQuiet = phase.type === "receiving" && phase.freshness !== "live";
   // A later frame that could not be read may have named a leader.
   if (!isQuiet || lastFrameAt !== phase.from || cluster === undefined) return undefined;
-  return session?.journal?.observer.pace.comesFromLeader(cluster.origin) ? cluster : undefined;
+  return session?.journal?.streamState.pace.comesFromLeader(cluster.origin) ? cluster : undefined;
 }
 
 /** Whether only a relay's greeting has come on this connection, with the state of no node in it. */

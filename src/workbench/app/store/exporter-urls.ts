@@ -8,7 +8,7 @@ export function exporterUrls({ exporters, journal }: Session): readonly string[]
   const urls = [
     ...exporters.named(),
     ...exporters.others().keys(),
-    ...(journal.observer.cluster.origin?.exporters ?? []),
+    ...(journal.streamState.cluster.origin?.exporters ?? []),
     exporters.watched(),
   ];
   return urls.map((url) => withoutToken(url));

@@ -14,7 +14,7 @@ import { createEventLog } from "../../../viewer/core/event-log/index.ts";
 import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
 import { createAppStore } from "./index.ts";
 import { Inbox } from "./inbox.ts";
-import { REFUSALS_LIMIT } from "../../core/stream/observer/message-counts.ts";
+import { REFUSALS_LIMIT } from "../../core/stream/stream-state/message-counts.ts";
 
 function opened(capacity?: number) {
   const eventLog = createEventLog(capacity);

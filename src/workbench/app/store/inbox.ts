@@ -8,13 +8,13 @@
  */
 import { silenceLimits } from "../../core/stream/failure-detector/index.ts";
 import { type Instant, fail, instant, since } from "../../../viewer/core/base/index.ts";
-import { ObserverJournal } from "../../core/stream/journal/index.ts";
+import { Journal } from "../../core/stream/journal/index.ts";
 import {
   ElectionTimers,
   type Explanations,
-  type Observer,
+  type StreamState,
   type Problems,
-} from "../../core/stream/observer/index.ts";
+} from "../../core/stream/stream-state/index.ts";
 import { type Cluster, type ClusterChange, isNews } from "../../../viewer/core/cluster/index.ts";
 import {
   FrameDecoder,
@@ -75,7 +75,7 @@ const encoder = new TextEncoder();
 
 export class Inbox implements Sink {
   /** The log from which the cluster's state at an earlier instant can be rebuilt. */
-  readonly journal: ObserverJournal<SourceStatus>;
+  readonly journal: Journal<SourceStatus>;
   readonly explanations: Explanations;
   readonly problems: Problems;
   readonly findings: StreamFindings;
@@ -85,7 +85,7 @@ export class Inbox implements Sink {
   /** A second listener that gets every frame, to record it. The inbox keeps only the newest. */
   tap: Tap | undefined;
   readonly #intake: Intake<SourceStatus>;
-  readonly #observer: Observer<SourceStatus>;
+  readonly #streamState: StreamState<SourceStatus>;
   readonly #eventLog: EventLog;
   readonly #publisher: Publisher;
   readonly #onArrival: () => void;
@@ -118,22 +118,22 @@ export class Inbox implements Sink {
       onChange: (change) => {
         this.#addChange(change);
         this.#addRequests(change);
-        this.termColors.onChange(change, this.#observer.known);
+        this.termColors.onChange(change, this.#streamState.known);
       },
       afterMessage: (message, at) => this.#afterMessage(message, at),
     };
 
     // The detectors skip the page's own simulation, which reports its faults and may be rewound.
     const shouldJudge = (): boolean =>
-      this.#observer.known.origin?.madeBy !== "simulation" ||
+      this.#streamState.known.origin?.madeBy !== "simulation" ||
       (eventLog.cuts === 0 && store.getState().session?.name.type !== "simulation");
     this.#intake = new Intake(eventLog, steps, { shouldJudge });
 
-    this.#observer = this.#intake.observer;
+    this.#streamState = this.#intake.streamState;
     this.explanations = this.#intake.explanations;
     this.problems = this.#intake.problems;
     this.findings = this.#intake.findings;
-    this.journal = new ObserverJournal(this.#observer, eventLog);
+    this.journal = new Journal(this.#streamState, eventLog);
 
     this.#eventLog = eventLog;
     this.#publisher = new Publisher(this.#intake, store, isLive);
@@ -161,7 +161,7 @@ export class Inbox implements Sink {
     this.#firstFrameAt ??= at;
 
     const bytes = this.#countBytes(frame.wire);
-    this.#observer.onFrame(at, bytes);
+    this.#streamState.onFrame(at, bytes);
 
     // The intake calls `#beforeMessage` and `#afterMessage` for each message in the frame.
     this.#text = { wire: arrived.wire, isVerbatim };
@@ -175,7 +175,7 @@ export class Inbox implements Sink {
 
   /** Takes note of a frame that is not text, or that was left out. */
   onRefusal(at: Instant, refusal: DecodeError, bytes: number, data?: ArrayBuffer): void {
-    this.#observer.onFrame(at, bytes);
+    this.#streamState.onFrame(at, bytes);
     const { applied } = this.#intake.receive([fail(refusal)], at);
     this.journal.addFrame(at, bytes, 0, applied, false);
     this.tap?.onRefusal(at, refusal, bytes, data);
@@ -192,18 +192,18 @@ export class Inbox implements Sink {
     this.#lateFrames?.endLag();
     this.#intake.endLag();
     this.#clock?.restart(next.at);
-    const sentence = describeStatusChange(next, this.#observer.status, this.#isReload);
+    const sentence = describeStatusChange(next, this.#streamState.status, this.#isReload);
     if (sentence !== undefined) this.#isReload = "isReload" in next;
 
     // A connection may have been silent for a while before it closed.
-    const isClosing = this.#observer.status?.type === "open" && next.type !== "open";
-    const silentSince = isClosing ? this.#observer.findGapStart(next.at) : undefined;
+    const isClosing = this.#streamState.status?.type === "open" && next.type !== "open";
+    const silentSince = isClosing ? this.#streamState.findGapStart(next.at) : undefined;
     if (silentSince !== undefined) this.#noteSilence(silentSince, next.at);
 
-    const hasGap = this.#observer.setStatus(next);
+    const hasGap = this.#streamState.setStatus(next);
     if (hasGap) {
       this.#narrator.reset();
-      this.journal.logTape.onGap(next.at, this.#observer.known.origin);
+      this.journal.logTape.onGap(next.at, this.#streamState.known.origin);
       this.timers.noteGap(next.at);
       this.#listener?.onGap();
     }
@@ -222,11 +222,11 @@ export class Inbox implements Sink {
   }
 
   knownUntil(): Instant | undefined {
-    return this.#observer.lastFrameAt;
+    return this.#streamState.lastFrameAt;
   }
 
   knownCluster(): Cluster {
-    return this.#observer.cluster;
+    return this.#streamState.cluster;
   }
 
   /** Called when another exporter takes over the stream. */
@@ -243,7 +243,7 @@ export class Inbox implements Sink {
     if (this.#firstFrameAt !== undefined && at < this.#firstFrameAt) this.#firstFrameAt = undefined;
     this.#eventLog.cut(at);
     this.frames.cut(this.#eventLog.next);
-    this.#observer.forgetCluster();
+    this.#streamState.forgetCluster();
     this.journal.cut(at);
     this.journal.logTape.cut(at);
     this.timers.cut(at);
@@ -270,18 +270,18 @@ export class Inbox implements Sink {
     this.#ts = message.ts;
     this.#firstSeq = this.#eventLog.next;
     this.#listener?.onMessage(message, at);
-    if (this.#observer.known.origin?.abridged) {
-      this.journal.logTape.onGap(at, this.#observer.known.origin);
+    if (this.#streamState.known.origin?.abridged) {
+      this.journal.logTape.onGap(at, this.#streamState.known.origin);
     }
   }
 
   #afterMessage(message: Message, at: Instant): void {
     this.#keepText();
     this.#position += 1;
-    this.timers.add(message, at, this.#observer);
+    this.timers.add(message, at, this.#streamState);
 
     if (message.type === "event") {
-      this.journal.logTape.onEvent(message, at, this.#observer.known.origin);
+      this.journal.logTape.onEvent(message, at, this.#streamState.known.origin);
     } else if (message.problems !== undefined) {
       this.#publisher.markChanged();
     }
@@ -307,7 +307,7 @@ export class Inbox implements Sink {
     const state = type === "open" || type === "ended" ? type : "lost";
 
     // If the loss was noticed late, the state is known only until shortly after the last frame.
-    const { lastFrameAt = at, pace } = this.#observer;
+    const { lastFrameAt = at, pace } = this.#streamState;
     const knownUntil = instant(lastFrameAt + silenceLimits(pace.usualInterval).quiet);
     const wasNoticedLate = state === "lost" && knownUntil < at;
 
@@ -327,7 +327,7 @@ export class Inbox implements Sink {
       this.#narrator.forgetLoss();
       this.timers.noteGap(at);
     }
-    this.journal.logTape.onGap(at, this.#observer.known.origin);
+    this.journal.logTape.onGap(at, this.#streamState.known.origin);
 
     // If the source paused for less than half of that time, it was the page that fell behind.
     const span = since(silentSince, at);
@@ -374,7 +374,7 @@ export class Inbox implements Sink {
 
   /** Adds a node's change to the event log as a sentence, and announces who leads or is away. */
   #addChange(change: ClusterChange): void {
-    this.journal.logTape.onChange(change, this.#ts, this.#observer.known.origin);
+    this.journal.logTape.onChange(change, this.#ts, this.#streamState.known.origin);
     const sentence = this.#narrator.describe(change);
     if (this.#isRestoring || !isNews(change)) return;
 

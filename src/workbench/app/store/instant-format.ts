@@ -37,7 +37,8 @@ function createFormat({ session, timeFormat }: FormatChoice): FormatInstant {
   };
 
   // Times without a zone are shown as they were written. A source says so in its first message.
-  const isAsWritten = (): boolean => session?.journal.observer.cluster.origin?.zoneAssumed === true;
+  const isAsWritten = (): boolean =>
+    session?.journal.streamState.cluster.origin?.zoneAssumed === true;
   const isUtc = (): boolean => timeFormat === "utc" || isAsWritten();
 
   const write = (at: Instant, decimals: 0 | 1 | 3 = 0): string => {

@@ -4,7 +4,7 @@
  */
 import { type Instant, instant } from "../../../viewer/core/base/index.ts";
 import type { Intake } from "../../core/history/intake/index.ts";
-import { CATCH_UP_MS } from "../../core/stream/observer/index.ts";
+import { CATCH_UP_MS } from "../../core/stream/stream-state/index.ts";
 import type { DecodeResult, Frame } from "../../../viewer/core/protocol/index.ts";
 import type { Delay } from "../../core/stream/recording/index.ts";
 import type { BrowserEnvironment, SourceStatus } from "../../../viewer/app/socket/index.ts";
@@ -56,10 +56,10 @@ export class LateFrames {
   date(arrived: Frame, messages: readonly DecodeResult[]): Frame {
     const { at } = arrived;
     const clock = this.#clock;
-    const { observer, findings } = this.#intake;
+    const { streamState, findings } = this.#intake;
 
     // Local views are merged in the order in which their sockets are read, which no `ts` can undo.
-    const hasMergedViews = observer.known.origin?.witnesses !== undefined;
+    const hasMergedViews = streamState.known.origin?.witnesses !== undefined;
     const gapSince = this.#gapBefore(at);
     const isReviewDue = at - this.#reviewedAt >= REVIEW_MS;
     if (hasMergedViews && gapSince !== undefined) clock.restart(at);
@@ -97,7 +97,7 @@ export class LateFrames {
 
   /** If the page has just been stalled for long, returns since when it has read nothing. */
   #gapBefore(at: Instant): Instant | undefined {
-    const { lastMessageAt = at } = this.#intake.observer;
+    const { lastMessageAt = at } = this.#intake.streamState;
     if (at - lastMessageAt < BEHIND_MS) return undefined;
     const from = Math.max(lastMessageAt, this.#clock.stalledSince(at, CATCH_UP_MS));
     return at - from < BEHIND_MS ? undefined : instant(from);
@@ -114,7 +114,7 @@ export class LateFrames {
     if (this.#wokeAt === undefined) return;
     const waited = this.#clock.waited(this.#wokeAt, at);
     if (waited < CATCH_UP_MS) {
-      this.#intake.observer.resumedAt = instant(at - waited);
+      this.#intake.streamState.resumedAt = instant(at - waited);
     } else {
       this.#wokeAt = undefined;
     }

@@ -16,7 +16,7 @@ import {
   type Problems,
   type ReportedProblem,
   ongoingAmong,
-} from "../../core/stream/observer/index.ts";
+} from "../../core/stream/stream-state/index.ts";
 import { repeats } from "../../../viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import { instantFormat } from "./instant-format.ts";
@@ -93,7 +93,7 @@ function createObserved(session: Session, findings: StreamFindings): ProblemList
  * are written in UTC, as bridges and commands write them.
  */
 export function sessionSetup(session: Session): Setup {
-  const { cluster } = session.journal.observer;
+  const { cluster } = session.journal.streamState;
   const format = instantFormat({ session, timeFormat: "utc" });
   return problemSetupOf(
     cluster,
@@ -115,7 +115,7 @@ export function ongoingDoubt(
 ): MissingEvidence | undefined {
   const doubt = session?.findings?.detectors.replication.doubts.shownAt(at, until);
   if (session === undefined || doubt === undefined) return undefined;
-  return wordDoubt(doubt, (uuid) => nameIn(session.journal.observer.cluster, uuid));
+  return wordDoubt(doubt, (uuid) => nameIn(session.journal.streamState.cluster, uuid));
 }
 
 export function sessionProblems(session: Session | undefined): ProblemList | undefined {

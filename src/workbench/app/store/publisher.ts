@@ -81,7 +81,7 @@ export class Publisher {
     } else if (areTablesDue && !isPaused && this.#showsRate()) {
       // No frame has come, but the message rate is still falling to 0, so update the counts.
       this.#noteUpdate(now, wall);
-      const { messageCounts, cluster } = this.#intake.observer;
+      const { messageCounts, cluster } = this.#intake.streamState;
       this.#store.getState().publishCounts(messageCounts.snapshot(now, cluster.nodes.values()));
     }
 
@@ -101,7 +101,7 @@ export class Publisher {
 
   /** Whether something has changed that the graph or the header must show at once. */
   #differsFromStore(): boolean {
-    const { cluster, status, lastMessageAt } = this.#intake.observer;
+    const { cluster, status, lastMessageAt } = this.#intake.streamState;
     const state = this.#store.getState();
     const isFirstMessage = lastMessageAt !== undefined && state.lastMessageAt === undefined;
     return isFirstMessage || cluster !== state.cluster || status !== state.status;
@@ -114,7 +114,7 @@ export class Publisher {
 
   #snapshot(now: Instant, withTables: boolean): Observation & Partial<Tables> {
     const { cluster, messageCounts, status, lastFrameAt, openedAt, lastMessageAt, pace } =
-      this.#intake.observer;
+      this.#intake.streamState;
 
     return {
       ...(withTables && {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { watchLog } from "../../../../tests/support/app/watched-log.ts";
 import { instant, ok, randomFrom } from "../../../viewer/core/base/index.ts";
-import { PastObserver } from "../../core/history/playhead/index.ts";
+import { PastStreamState } from "../../core/history/playhead/index.ts";
 import { TAPE_LIMIT } from "../../core/stream/journal/log-tape.ts";
 import type { Message, RaftFacts } from "../../../viewer/core/protocol/index.ts";
 import { type LogView, cellAt } from "../../core/stream/replicated-log/index.ts";
@@ -95,7 +95,7 @@ it("reads reported terms and snapshots, and copies neither to another member", (
   expect(rows(history.viewAt())).toEqual(["S 1 2", "? ? 2"]);
   send(1, state({ ...log(17, 3, 2), logTerms: "2:1 3:2", snapshotIndex: 1 }));
   expect(
-    new PastObserver(inbox.journal).at(instant(1)).cluster.nodes.get("n0")?.raft?.logTerms,
+    new PastStreamState(inbox.journal).at(instant(1)).cluster.nodes.get("n0")?.raft?.logTerms,
   ).toBe("2:1 3:2");
 });
 

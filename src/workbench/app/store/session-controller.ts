@@ -158,7 +158,7 @@ export class SessionController {
       busyTimes: inbox.busyTimes,
       behindSince: () => inbox.behindSince,
       unansweredSleep: () =>
-        sleepWatch?.unansweredSleep(inbox.journal.observer.status, opened.now()),
+        sleepWatch?.unansweredSleep(inbox.journal.streamState.status, opened.now()),
       retry: () => opened.retry(),
       ...(opened.exporters && { exporters: opened.exporters }),
       ...extras,

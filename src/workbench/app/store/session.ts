@@ -3,8 +3,12 @@ import { type Duration, type Instant, START } from "../../../viewer/core/base/in
 import type { BusyTimes, StreamFindings } from "../../core/history/intake/index.ts";
 import type { Violation } from "../../core/history/detect/violation.ts";
 import type { EventLog, KeptFrames } from "../../../viewer/core/event-log/index.ts";
-import type { ObserverJournal } from "../../core/stream/journal/index.ts";
-import type { ElectionTimers, Explanations, Problems } from "../../core/stream/observer/index.ts";
+import type { Journal } from "../../core/stream/journal/index.ts";
+import type {
+  ElectionTimers,
+  Explanations,
+  Problems,
+} from "../../core/stream/stream-state/index.ts";
 import type { RecordingEntry } from "../../core/stream/recording/index.ts";
 import type { ClusterExporters, Tap } from "../sources/index.ts";
 import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
@@ -57,7 +61,7 @@ export interface Session extends SourceExtras {
   /** All events received. While the picture is live, this is `eventLog`. */
   readonly fullEventLog: EventLog;
   /** The log from which the cluster's state at an earlier instant can be rebuilt. */
-  readonly journal: ObserverJournal<SourceStatus>;
+  readonly journal: Journal<SourceStatus>;
   /** Helpers that live as long as this source is open, such as the timeline's lanes and window. */
   readonly attachments: Attachments;
   playheadTime(): Instant;

@@ -30,7 +30,7 @@ export function sessionHistory(session: Session): EventLogHistory {
   const history = sharedHistory(session);
   history.reported = reportedIn(session);
   return history.read(
-    { cluster: journal.observer.cluster, until: fullEventLog.next },
+    { cluster: journal.streamState.cluster, until: fullEventLog.next },
     session.liveTime(),
   );
 }

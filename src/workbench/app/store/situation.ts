@@ -73,7 +73,7 @@ function withGroupsStatus(
 
 /** The newest situation that messages confirm, wherever the playhead is. */
 export function newestSituation(session: Session): Situation {
-  const { cluster, pace, openedAt } = session.journal.observer;
+  const { cluster, pace, openedAt } = session.journal.streamState;
   const at = confirmedTime(session);
   return assessSituation(cluster, {
     at,

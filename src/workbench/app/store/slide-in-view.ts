@@ -1,6 +1,6 @@
 /** The logs, values and requests that a step of slow motion shows. */
 import { type Cluster, EMPTY_CLUSTER } from "../../../viewer/core/cluster/index.ts";
-import { PastObserver } from "../../core/history/playhead/index.ts";
+import { PastStreamState } from "../../core/history/playhead/index.ts";
 import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import {
   SlideSource,
@@ -44,7 +44,7 @@ function drawElectionStep(session: Session, step: ReplayStep): StepSlide {
   const history = replicatedLogOf(session);
   const at = instantOfStep(step, history);
   const view = history.viewAt(at);
-  const past = new PastObserver(journal);
+  const past = new PastStreamState(journal);
   if (at < past.from) return { reports: EMPTY_CLUSTER, view };
   if (view.type !== "cells") return { reports: past.at(at).cluster, view };
 

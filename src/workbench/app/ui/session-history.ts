@@ -52,7 +52,7 @@ const problemsOfHistory = memoizeWeak(
     const incidents = all.map((each) =>
       each.cutOff ? { ...each, end: instant((each.end ?? 0) + 1) } : each,
     );
-    const { cluster } = session.journal.observer;
+    const { cluster } = session.journal.streamState;
 
     return streamProblems(
       found,

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../../viewer/core/base/index.ts";
 import type { ReplayStep } from "../history/tell/election-replay/index.ts";
-import { ElectionTimers, Observer } from "../stream/observer/index.ts";
+import { ElectionTimers, StreamState } from "../stream/stream-state/index.ts";
 import { decode } from "../../../viewer/core/protocol/index.ts";
 import {
   type PictureInput,
@@ -33,7 +33,7 @@ function cluster(names = "abc") {
     ) => {
       const data = { action: "update", node: { uuid, electionTimer } };
       for (const decoded of decode(JSON.stringify({ type: "nodechange", data }))) {
-        if (decoded.ok) timers.add(decoded.value, instant(at), new Observer());
+        if (decoded.ok) timers.add(decoded.value, instant(at), new StreamState());
       }
     },
   };

@@ -42,7 +42,7 @@ export function writeClaims(session: Session, now: number): readonly WriteClaim[
       return { ...lost, fate: "lost", leader: facts?.leader, rival: facts?.lost?.to };
     });
 
-  const { cluster } = session.journal.observer;
+  const { cluster } = session.journal.streamState;
   const told = toldPartitionAt(session, cluster, at);
   const split = told && partitionLeaders(told, cluster);
   const { rival } = (split && findUncommittedWrite(session, at, split)) ?? {};

@@ -24,7 +24,7 @@ export function accountIn(recording: RecordingHistory, setup: Setup): Account {
   const found = findings.isLeftToSource ? [] : [...findings.beyondRoles, ...findings.staged];
 
   return history.feed.account({
-    origin: history.observer.cluster.origin,
+    origin: history.streamState.cluster.origin,
     from: -Infinity,
     observed: [...outages, ...ongoing],
     leaderships: leadershipsIn(recording),
@@ -67,7 +67,7 @@ export function leadershipsIn({ history, explanations }: RecordingHistory): read
     )
     .toSorted((a, b) => a.begin - b.begin);
 
-  const isOwnWord = originTraits(history.observer.cluster.origin).hasMemberReports;
+  const isOwnWord = originTraits(history.streamState.cluster.origin).hasMemberReports;
   return leaderships.filter(({ uuid, hasReturned, term, begin, end = Infinity, cutOff }, index) => {
     if (!hasReturned || term === undefined) return true;
     if (isOwnWord) return end - begin >= STALE_CLAIM_MS;

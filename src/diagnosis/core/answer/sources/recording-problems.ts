@@ -43,7 +43,7 @@ function reportedProblems(recording: RecordingHistory, clock: AnswerClock): read
     ...each,
     next: safeStep(each.next, each.confidence),
   }));
-  const { isBridge } = originTraits(recording.history.observer.cluster.origin);
+  const { isBridge } = originTraits(recording.history.streamState.cluster.origin);
   if (!isBridge || reported.length === 0 || reported.some(({ sides }) => sides)) return reported;
 
   const better = observedProblems(recording, clock).filter(
@@ -62,7 +62,7 @@ function reportedProblems(recording: RecordingHistory, clock: AnswerClock): read
 
 function observedProblems(recording: RecordingHistory, { time }: AnswerClock): readonly Problem[] {
   const { history, findings, nameOf, end } = recording;
-  const { cluster, messageCounts } = history.observer;
+  const { cluster, messageCounts } = history.streamState;
   const { incidents, absences } = history.read();
   findings.scan(end);
   findings.detectors.partitions.search(cluster, end);
@@ -85,7 +85,7 @@ function withStalls(
   { history, findings, nameOf }: RecordingHistory,
   clock: AnswerClock,
 ): readonly ReportProblem[] {
-  const { counts, nodes } = history.observer.cluster;
+  const { counts, nodes } = history.streamState.cluster;
   const { commits } = findings.detectors.replication.ledger;
   const tracks = [...history.builder.tracks.nodes.values()];
 

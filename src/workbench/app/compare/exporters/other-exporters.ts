@@ -7,7 +7,7 @@ import {
 } from "../../sources/index.ts";
 import { liveSource, type SourceStatus } from "../../../../viewer/app/socket/index.ts";
 import { type Instant, fail } from "../../../../viewer/core/base/index.ts";
-import { Observer } from "../../../core/stream/observer/index.ts";
+import { StreamState } from "../../../core/stream/stream-state/index.ts";
 import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
 import {
   type Frame,
@@ -61,7 +61,7 @@ export class OtherExporter implements Sink {
   /** The exporter's URL. It may contain a secret token, so never display it. */
   readonly url: string;
   readonly #decoder = new FrameDecoder();
-  readonly #observer = new Observer<SourceStatus>();
+  readonly #streamState = new StreamState<SourceStatus>();
   readonly #source: Pick<OpenSource, "now" | "close">;
 
   constructor(url: string, shared: ClusterExporters | undefined) {
@@ -74,19 +74,19 @@ export class OtherExporter implements Sink {
 
   onFrame({ at, wire }: Frame): void {
     const known = this.#decoder.decode(wire);
-    const observer = this.#observer;
-    observer.onFrame(at, wire.length);
-    for (const decoded of known) observer.apply(decoded, at);
-    if (known.some(({ ok }) => ok)) observer.onMessage(at);
+    const streamState = this.#streamState;
+    streamState.onFrame(at, wire.length);
+    for (const decoded of known) streamState.apply(decoded, at);
+    if (known.some(({ ok }) => ok)) streamState.onMessage(at);
   }
 
   onRefusal(at: Instant, refusal: DecodeError, bytes: number): void {
-    this.#observer.onFrame(at, bytes);
-    this.#observer.apply(fail(refusal), at);
+    this.#streamState.onFrame(at, bytes);
+    this.#streamState.apply(fail(refusal), at);
   }
 
   onStatus(next: SourceStatus): void {
-    this.#observer.setStatus(next);
+    this.#streamState.setStatus(next);
   }
 
   onCut(): void {
@@ -94,11 +94,11 @@ export class OtherExporter implements Sink {
   }
 
   get cluster(): Cluster {
-    return this.#observer.cluster;
+    return this.#streamState.cluster;
   }
 
   get lastFrameAt(): Instant | undefined {
-    return this.#observer.lastFrameAt;
+    return this.#streamState.lastFrameAt;
   }
 
   now(): Instant {
@@ -106,7 +106,7 @@ export class OtherExporter implements Sink {
   }
 
   connection(): Connection {
-    const { status, lastFrameAt, openedAt, lastMessageAt, pace, messageCounts } = this.#observer;
+    const { status, lastFrameAt, openedAt, lastMessageAt, pace, messageCounts } = this.#streamState;
     const name = { type: "live", url: this.url } as const;
     const facts = {
       status,

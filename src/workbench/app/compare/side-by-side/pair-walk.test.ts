@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../../../viewer/core/base/index.ts";
-import { PastObserver } from "../../../core/history/playhead/index.ts";
+import { PastStreamState } from "../../../core/history/playhead/index.ts";
 import {
   NOON,
   type RolesAt,
@@ -49,7 +49,7 @@ it(
         const past = [one, other].map(({ store }) => {
           const journal = store.getState().session?.journal;
           if (journal === undefined) throw new Error("nothing is open");
-          return new PastObserver(journal);
+          return new PastStreamState(journal);
         });
         for (const [what, size] of acts) {
           if (what === "play") {

@@ -66,7 +66,7 @@ export class Pane {
   }
 
   get isRead(): boolean {
-    return this.#live.journal.observer.status?.type === "ended";
+    return this.#live.journal.streamState.status?.type === "ended";
   }
 
   get span(): RecordingSpan {

@@ -145,15 +145,15 @@ export class AlarmMonitor {
   }
 
   #inputOf(session: Session): AlarmInput & { learnedThreshold: Duration } {
-    const { observer } = session.journal;
-    const { status, lastFrameAt, openedAt, lastMessageAt, cluster } = observer;
-    const { usualInterval } = observer.pace;
+    const { streamState } = session.journal;
+    const { status, lastFrameAt, openedAt, lastMessageAt, cluster } = streamState;
+    const { usualInterval } = streamState.pace;
     const now = session.liveTime();
     const incidents = alarmingIncidents(session).flatMap((incident) =>
       beyondTest(session, incident, now),
     );
 
-    // Describe the connection from the live observer: the store may be showing the past.
+    // Describe the connection from the live stream state: the store may be showing the past.
     const live = {
       session,
       status,
@@ -185,7 +185,7 @@ export class AlarmMonitor {
   #notify({ journal }: Session, alarm: Alarm, now: Instant): void {
     // Take node names from the live cluster. The store's may be that of the past, or of when the
     // tab was last visible.
-    const { cluster } = journal.observer;
+    const { cluster } = journal.streamState;
     const text = alarmText(alarm, now, (uuid) => nodeLabel(cluster, uuid));
     const { settings } = this.#state;
     const title = `${alarm.isUnconfirmed ? alarmsText.lastKnown : ""}${text.title}`;
@@ -200,7 +200,7 @@ export class AlarmMonitor {
 }
 
 function isDemo({ journal }: Session): boolean {
-  return originTraits(journal.observer.cluster.origin).isDemo;
+  return originTraits(journal.streamState.cluster.origin).isDemo;
 }
 
 /**

@@ -12,7 +12,7 @@ import { lostWriteCards } from "./lost-write-cards.ts";
  * unless the cluster is known to be healthy now.
  */
 export function calmSince(session: Session): Instant | undefined {
-  const { cluster } = session.journal.observer;
+  const { cluster } = session.journal.streamState;
   const { state, spare } = assessHealth(
     cluster,
     sessionProblems(session)?.ongoingAt(session.liveTime()) ?? [],

@@ -224,7 +224,7 @@ export function isSessionSilent(session: Session): boolean {
  * jump backwards.
  */
 function lastKnownTime(session: Session): Instant {
-  const { cluster, pace } = session.journal.observer;
+  const { cluster, pace } = session.journal.streamState;
   const quiet = isFromLogs(cluster) ? QUIET_LOGS_MS : silenceLimits(pace.usualInterval).quiet;
   return instant(Math.min(session.liveTime(), confirmedTime(session) + quiet));
 }

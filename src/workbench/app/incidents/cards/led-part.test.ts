@@ -14,7 +14,7 @@ it("is not given at any playhead, since the times without a leader can't be meas
 
   const readOn = () => {
     environment.pass(1_000);
-    return state().session?.journal.observer.status?.type;
+    return state().session?.journal.streamState.status?.type;
   };
 
   await expect.poll(readOn).toBe("ended");

@@ -62,7 +62,7 @@ function wordCard(session: Session, lost: SettledWrites, facts: WriteFacts): Car
   const history = replicatedLogOf(session);
   const { title, sentence: loss } = describeLoss(lost, findWritesToName(history, lost));
   const rival = facts.lost && history.write(facts.lost.to);
-  const nameOf = memberNames(session, session.journal.observer.cluster);
+  const nameOf = memberNames(session, session.journal.streamState.cluster);
   const sentence = `${loss} ${describeReplacement(lost, facts, rival, nameOf)}`;
   return { title, sentence: sentence.trim() };
 }

@@ -3,7 +3,7 @@ import { STATUS_BY_PRIORITY } from "../../../core/history/detect/tracks/index.ts
 import { EventLogHistory } from "../../../core/history/intake/index.ts";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../../viewer/core/base/index.ts";
-import { PastObserver } from "../../../core/history/playhead/index.ts";
+import { PastStreamState } from "../../../core/history/playhead/index.ts";
 import { Timeline } from "../../../core/picture/timeline/index.ts";
 import { type Message, encode } from "../../../../viewer/core/protocol/index.ts";
 import type { SourceName } from "../../store/index.ts";
@@ -60,7 +60,7 @@ function shown(steps: readonly Step[], name?: SourceName) {
   const appState = page.store.getState();
 
   // Looking back shows the same.
-  expect(new PastObserver(live.journal).at(at).cluster).toEqual(appState.cluster);
+  expect(new PastStreamState(live.journal).at(at).cluster).toEqual(appState.cluster);
   const connection = connectionOf(appState, at);
   const { headline, sentence } = buildStatusLine(appState, at, connection);
   const cards = incidentCards(live, String);

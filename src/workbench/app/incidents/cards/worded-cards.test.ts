@@ -10,7 +10,7 @@ import { cardSentence, incidentCards } from "./incident-cards.ts";
 import { wordedCards } from "./worded-cards.ts";
 
 /** Returns the cards, after comparing them with those that are worded afresh. */
-function checked(live: Session, nameOf = memberNames(live, live.journal.observer.cluster)) {
+function checked(live: Session, nameOf = memberNames(live, live.journal.streamState.cluster)) {
   const cards = wordedCards(live, nameOf, sessionHistory(live).cards);
   const fresh = incidentCards(live, nameOf);
 

@@ -14,7 +14,7 @@ it.each([
     { uuid: "b", state: "inactive" },
   ];
   history.add({ type: "state", nodes }, START);
-  const { rows } = memberRows(history.observer.cluster, [], { signs: [], polledAt: undefined });
+  const { rows } = memberRows(history.streamState.cluster, [], { signs: [], polledAt: undefined });
   expect(rows.map((row) => row.state)).toEqual(["follower", words]);
 });
 
@@ -29,7 +29,7 @@ it.each([
   history.add({ type: "state", nodes: [{ uuid: "a", state }], ...origin }, START);
 
   const life = { signs: [{ member: "a", at: 1_000 }], polledAt: instant(9_000) };
-  const { rows } = memberRows(history.observer.cluster, [], life);
+  const { rows } = memberRows(history.streamState.cluster, [], life);
   expect(rows[0]?.lastSign?.at).toBe(at);
 });
 
@@ -43,5 +43,5 @@ it.each([
 
   const cut = { ...problem("unreachable", "a", 1_000), isObserved: true };
   const life = { signs: [], polledAt: instant(9_000) };
-  expect(memberRows(history.observer.cluster, [cut], life).rows[0]?.lastSign?.at).toBe(at);
+  expect(memberRows(history.streamState.cluster, [cut], life).rows[0]?.lastSign?.at).toBe(at);
 });

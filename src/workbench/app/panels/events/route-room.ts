@@ -19,7 +19,7 @@ const SLACK_PX = 1;
 /** All routes of a list are equally wide, so one of them is watched for all. */
 export function useRouteRoom(list: RefObject<HTMLElement | null>): RouteRoom {
   const [room, setRoom] = useState(UNKNOWN_ROOM);
-  const [observer] = useState(
+  const [streamState] = useState(
     () =>
       new ResizeObserver(([entry]) => {
         // A route that has left the list, or is hidden, has no width.
@@ -37,16 +37,16 @@ export function useRouteRoom(list: RefObject<HTMLElement | null>): RouteRoom {
     if (watched.current?.isConnected === true) return;
     const route = list.current?.querySelector(".feed-route") ?? null;
     watched.current = route;
-    observer.disconnect();
-    if (route !== null) observer.observe(route);
+    streamState.disconnect();
+    if (route !== null) streamState.observe(route);
   });
 
   useLayoutEffect(
     () => () => {
       watched.current = null;
-      observer.disconnect();
+      streamState.disconnect();
     },
-    [observer],
+    [streamState],
   );
 
   return room;

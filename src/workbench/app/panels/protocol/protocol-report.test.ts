@@ -5,7 +5,7 @@ import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { fakeSession } from "../../../../../tests/support/app/fake-session.ts";
 import { protocolReport } from "./protocol-report.ts";
-import { NO_COUNTS } from "../../../core/stream/observer/index.ts";
+import { NO_COUNTS } from "../../../core/stream/stream-state/index.ts";
 
 const eventLog = createEventLog();
 eventLog.appendEvent(instant(1), { type: "event", source: "a", target: "b", details: "x" });

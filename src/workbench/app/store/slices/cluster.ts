@@ -7,7 +7,7 @@ import type { Duration, Instant } from "../../../../viewer/core/base/index.ts";
 import type { DrawnMoment } from "../../../../viewer/core/picture/order/index.ts";
 import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "../../../../viewer/core/cluster/index.ts";
-import { NO_COUNTS, type ProtocolCounts } from "../../../core/stream/observer/index.ts";
+import { NO_COUNTS, type ProtocolCounts } from "../../../core/stream/stream-state/index.ts";
 import type { SourceStatus } from "../../../../viewer/app/socket/index.ts";
 import type { Slice } from "./slice.ts";
 

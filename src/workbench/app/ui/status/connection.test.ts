@@ -7,7 +7,7 @@ import type {
   SourceStatus,
 } from "../../../../viewer/app/socket/index.ts";
 import type { Connection, SourceName, AppState } from "../../store/index.ts";
-import { NO_COUNTS } from "../../../core/stream/observer/index.ts";
+import { NO_COUNTS } from "../../../core/stream/stream-state/index.ts";
 import { LIVE, fakeSession } from "../../../../../tests/support/app/fake-session.ts";
 import { connectionOf } from "./index.ts";
 

@@ -165,7 +165,7 @@ function explainQuietCluster(
   // An exporter that runs in the leader hangs with it, so its silence says nothing of heartbeats.
   const [leader] = claimants;
   if (kind !== "led" || leader === undefined || leader.isExporter) return undefined;
-  const lastCallAt = session?.journal?.observer.contacts.of(leader.uuid)?.calls?.until;
+  const lastCallAt = session?.journal?.streamState.contacts.of(leader.uuid)?.calls?.until;
   if (lastCallAt === undefined) return undefined;
 
   const sentence = text.noHeartbeat(nameOf(leader), since(lastCallAt, now));

@@ -242,7 +242,7 @@ function isLatestState(state: AppState, now: Instant, { trouble }: Situation): b
   const { session, cluster } = state;
   if (session?.name.type !== "recording") return isNow(state) && session?.name.type === "live";
 
-  const isRead = session.journal.observer.status?.type === "ended";
+  const isRead = session.journal.streamState.status?.type === "ended";
   // Allow 1 ms, because the times of the last log line and of its message are rounded differently.
   const isAtEnd = isRead && session.liveTime() - now < 1;
   return isAtEnd && (trouble === "problem" || isFromLogs(cluster));

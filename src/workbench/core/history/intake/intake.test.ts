@@ -53,7 +53,7 @@ it("applies what a message reveals, and keeps the message, before it tells the l
 it("infers nothing when it is literal", () => {
   const { intake, receive } = open({ isLiteral: true });
   receive(0, STATE, REPLY);
-  expect(intake.observer.cluster.nodes.get("b")?.role).toBe("unknown");
+  expect(intake.streamState.cluster.nodes.get("b")?.role).toBe("unknown");
 });
 
 it("only counts an event that changes nothing, and goes on after a refusal", () => {

@@ -4,7 +4,7 @@
  *
  * A message takes three steps:
  *
- * 1. Apply: the observer updates the cluster.
+ * 1. Apply: the stream state updates the cluster.
  * 2. Keep: an event goes into the event log. Any other message may carry the source's own
  *    explanations and problems, which go into their lists.
  * 3. Judge: the detectors look for problems, in the cluster and in the event log.
@@ -18,9 +18,9 @@ import type { EventLog, PauseKind } from "../../../../viewer/core/event-log/inde
 import {
   type ConnectionStatus,
   Explanations,
-  Observer,
+  StreamState,
   Problems,
-} from "../../stream/observer/index.ts";
+} from "../../stream/stream-state/index.ts";
 import {
   type DecodeError,
   type DecodeResult,
@@ -55,7 +55,7 @@ export interface IntakeOptions {
   readonly shouldJudge?: () => boolean;
 }
 
-/** What a frame did to the observer. The page's journal keeps it, to rebuild the past. */
+/** What a frame did to the stream state. The page's journal keeps it, to rebuild the past. */
 export interface Receipt {
   /** At least one of the frame's messages could be read. */
   isUnderstood: boolean;
@@ -73,7 +73,7 @@ const TOO_MANY_NAMES = fail<DecodeError>({
 
 export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   /** Has the cluster as it is now, and the state of the connection. */
-  readonly observer = new Observer<Status>();
+  readonly streamState = new StreamState<Status>();
   readonly eventLog: EventLog;
   /** What the source itself says about elections, and about problems. */
   readonly explanations = new Explanations();
@@ -92,7 +92,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
 
   constructor(eventLog: EventLog, listener: IntakeListener, options: IntakeOptions = {}) {
     this.eventLog = eventLog;
-    this.findings = new StreamFindings(this.observer, eventLog);
+    this.findings = new StreamFindings(this.streamState, eventLog);
     this.#listener = listener;
     this.#options = options;
   }
@@ -104,12 +104,12 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
 
     for (const decoded of frame) {
       if (!decoded.ok) {
-        this.#tellObserver(decoded, at, receipt);
+        this.#tellStreamState(decoded, at, receipt);
         continue;
       }
 
       if (decoded.hasLowNumber) this.#noteLowNumber(at, receipt);
-      const message = this.observer.complete(this.#withoutOddTime(decoded.value, at, receipt));
+      const message = this.streamState.complete(this.#withoutOddTime(decoded.value, at, receipt));
 
       // Only the frame's first valid message can end a silence.
       if (!receipt.isUnderstood) this.#noteSilenceBefore(message, at);
@@ -123,7 +123,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     }
 
     // The source's pace is measured in frames, however many messages each of them holds.
-    if (receipt.isUnderstood) this.observer.onMessage(at);
+    if (receipt.isUnderstood) this.streamState.onMessage(at);
     return receipt;
   }
 
@@ -138,23 +138,23 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
 
   /** Call this before the connection changes. */
   endLag(): void {
-    const { behindSince: since, observer } = this;
+    const { behindSince: since, streamState } = this;
     if (since === undefined) return;
-    this.noteDelay({ kind: "caught-up", since, at: observer.lastMessageAt ?? since });
+    this.noteDelay({ kind: "caught-up", since, at: streamState.lastMessageAt ?? since });
   }
 
   #noteStall(since: Instant, at: Instant): void {
-    this.observer.isWaiting = false;
+    this.streamState.isWaiting = false;
     // A pause that is a gap by the source's own pace is noted with that frame.
-    if (this.observer.findGapStart(at) !== undefined) return;
-    this.observer.resumedAt = at;
-    this.observer.noteGap(at);
+    if (this.streamState.findGapStart(at) !== undefined) return;
+    this.streamState.resumedAt = at;
+    this.streamState.noteGap(at);
     this.#listener.onSilence?.(since, at, "gap");
   }
 
   #noteLag(since: Instant, at: Instant): void {
-    this.observer.resumedAt = at;
-    this.observer.noteGap(at);
+    this.streamState.resumedAt = at;
+    this.streamState.noteGap(at);
     this.findings.noteLag(since, at);
   }
 
@@ -167,11 +167,11 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
 
     // Keep an odd `ts` in two cases: logs may really be dated 1970, and a source's own problems are
     // dated relative to `ts`.
-    const origin = (message.type === "state" && message.origin) || this.observer.known.origin;
+    const origin = (message.type === "state" && message.origin) || this.streamState.known.origin;
     const isNeeded = message.type !== "event" && (message.problems ?? message.explanations);
     if (isNeeded || !originTraits(origin).showsRealCalls) return message;
 
-    if (!this.hasOddTimes) this.#tellObserver(fail(ODD_TIME), at, receipt);
+    if (!this.hasOddTimes) this.#tellStreamState(fail(ODD_TIME), at, receipt);
     this.hasOddTimes = true;
 
     const { ts: _, ...undated } = message;
@@ -183,15 +183,15 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     if (this.hasLowNumbers) return;
     this.hasLowNumbers = true;
     const note: DecodeError = { reason: "wrong-shape", sentence: LOW_NUMBER, excerpt: "" };
-    this.#tellObserver(fail(note), at, receipt);
+    this.#tellStreamState(fail(note), at, receipt);
   }
 
   #noteSilenceBefore(message: Message, at: Instant): void {
-    const since = this.observer.findGapStart(at, message);
+    const since = this.streamState.findGapStart(at, message);
     if (since === undefined) return;
 
-    this.observer.noteGap(at);
-    this.#listener.onSilence?.(since, at, this.observer.endsWait(message) ? "wait" : "gap");
+    this.streamState.noteGap(at);
+    this.#listener.onSilence?.(since, at, this.streamState.endsWait(message) ? "wait" : "gap");
   }
 
   /**
@@ -200,16 +200,16 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
    * messages of their own.
    */
   #apply(message: Message, at: Instant, receipt: Receipt): void {
-    const { observer } = this;
-    const messages = this.#options.isLiteral ? [message] : observer.interpret(message, at);
+    const { streamState } = this;
+    const messages = this.#options.isLiteral ? [message] : streamState.interpret(message, at);
 
     for (const each of messages) {
       // Nearly all of a stream is events between known nodes. These are only counted.
-      if (each.type === "event" && observer.saysNothingNew(each, at)) {
-        observer.messageCounts.addMessage("event");
+      if (each.type === "event" && streamState.saysNothingNew(each, at)) {
+        streamState.messageCounts.addMessage("event");
         receipt.plainEvents += 1;
       } else {
-        this.#tellObserver(ok(each), at, receipt);
+        this.#tellStreamState(ok(each), at, receipt);
       }
     }
   }
@@ -217,7 +217,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   #keep(message: Message, at: Instant, receipt: Receipt): void {
     if (message.type === "event") {
       const isKept = this.eventLog.appendEvent(at, message);
-      if (!isKept) this.#tellObserver(TOO_MANY_NAMES, at, receipt);
+      if (!isKept) this.#tellStreamState(TOO_MANY_NAMES, at, receipt);
     } else {
       this.explanations.add(message, at);
       this.problems.add(message, at);
@@ -232,9 +232,9 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     return this.#options.shouldJudge?.() ?? true;
   }
 
-  /** Passes a message or a refusal to the observer, and notes it in the receipt. */
-  #tellObserver(decoded: DecodeResult, at: Instant, receipt: Receipt): void {
-    this.observer.apply(decoded, at, this.#onChange);
+  /** Passes a message or a refusal to the stream state, and notes it in the receipt. */
+  #tellStreamState(decoded: DecodeResult, at: Instant, receipt: Receipt): void {
+    this.streamState.apply(decoded, at, this.#onChange);
     receipt.applied.push(decoded);
   }
 

@@ -6,7 +6,7 @@
 import { type Instant, START, instant, ok } from "../../../../viewer/core/base/index.ts";
 import { type ClusterChange, isIsolated, isNews } from "../../../../viewer/core/cluster/index.ts";
 import { createEventLog, type Note } from "../../../../viewer/core/event-log/index.ts";
-import type { Observer } from "../../stream/observer/index.ts";
+import type { StreamState } from "../../stream/stream-state/index.ts";
 import {
   type DecodeResult,
   type Message,
@@ -33,7 +33,7 @@ const AS_REPORTED: Options = { isLiteral: true, shouldJudge: () => false };
 
 export class MessageHistory {
   readonly intake: Intake;
-  readonly observer: Observer;
+  readonly streamState: StreamState;
   readonly feed: HistoryFeed;
   readonly builder: HistoryBuilder;
   readonly #afterMessage: IntakeListener["afterMessage"];
@@ -57,11 +57,11 @@ export class MessageHistory {
       options,
     );
 
-    this.observer = this.intake.observer;
+    this.streamState = this.intake.streamState;
     this.feed = new HistoryFeed(onIncident);
     this.builder = this.feed.builder;
     this.#afterMessage = options.afterMessage;
-    this.observer.setStatus({ type: "open", at: START });
+    this.streamState.setStatus({ type: "open", at: START });
   }
 
   /**
@@ -84,7 +84,7 @@ export class MessageHistory {
   connection(at: Instant, state: "open" | "lost" | "ended"): void {
     this.intake.endLag();
     this.#at = at;
-    this.observer.setStatus({ type: state, at });
+    this.streamState.setStatus({ type: state, at });
     this.#addNote({ type: "connection", at, state, sentence: "" });
     // Events from before a gap say nothing about a partition after it.
     if (state !== "ended") this.intake.eventLog.forgetBefore(at);
@@ -103,7 +103,7 @@ export class MessageHistory {
 
   #addChange(change: ClusterChange): void {
     const { at, before, after } = change;
-    this.builder.origin = this.observer.known.origin;
+    this.builder.origin = this.streamState.known.origin;
     if (isNews(change)) this.#addNote({ type: "change", change, sentence: "" });
     const isRenamed =
       after?.commonName !== before?.commonName || after?.distinctName !== before?.distinctName;

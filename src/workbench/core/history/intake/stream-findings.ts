@@ -11,7 +11,7 @@ import {
 } from "../../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
 import { type MessageTime, elapsed } from "../../stream/failure-detector/index.ts";
-import type { Observer } from "../../stream/observer/index.ts";
+import type { StreamState } from "../../stream/stream-state/index.ts";
 import { type Message, originTraits } from "../../../../viewer/core/protocol/index.ts";
 import { PARTITION_NODES_LIMIT } from "../../stream/partitions/index.ts";
 import type { Detector } from "../detect/findings/findings.ts";
@@ -32,9 +32,9 @@ import { Silences } from "../detect/tracks/silences.ts";
 import { churnExcuses, withoutDuplicateFindings } from "../explain/index.ts";
 
 /** The one list of detectors. A new one needs a line here, and nothing else in this file. */
-function createDetectors(observer: Observer, eventLog: EventLog) {
-  const replication = new Replication(observer);
-  const partitions = new PartitionDetector(observer, eventLog);
+function createDetectors(streamState: StreamState, eventLog: EventLog) {
+  const replication = new Replication(streamState);
+  const partitions = new PartitionDetector(streamState, eventLog);
   const reportedCuts = new ReportedCuts();
 
   return {
@@ -95,7 +95,7 @@ export class StreamFindings {
   /** The detectors that read events. Nearly every message is an event, so the rest are skipped. */
   readonly #eventReaders: readonly Detector[];
   readonly #simulatedEventReaders: readonly Detector[];
-  readonly #observer: Observer;
+  readonly #streamState: StreamState;
   readonly #silences = new Silences();
   /** The end of each gap that interrupted a finding, by its beginning. */
   readonly #gaps = new Map<number, number>();
@@ -105,9 +105,9 @@ export class StreamFindings {
   /** Frames are waiting to be read, because we are slower than the stream. */
   #isBehind = false;
 
-  constructor(observer: Observer, eventLog: EventLog) {
-    this.#observer = observer;
-    this.detectors = createDetectors(observer, eventLog);
+  constructor(streamState: StreamState, eventLog: EventLog) {
+    this.#streamState = streamState;
+    this.detectors = createDetectors(streamState, eventLog);
     this.#all = Object.values(this.detectors);
     this.#beyondRoles = this.#all.filter((each) => each !== this.detectors.unreachable);
     this.#eventReaders = this.#all.filter((each) => each.onSent !== undefined);
@@ -121,7 +121,7 @@ export class StreamFindings {
 
   /** The findings that can't be seen from the members' states alone. */
   get beyondRoles(): readonly StreamFinding[] {
-    const { reportsEachChange } = originTraits(this.#observer.known.origin);
+    const { reportsEachChange } = originTraits(this.#streamState.known.origin);
     return this.#gather([], this.#beyondRoles).filter(
       ({ kind }) => !(kind === "unreachable" && reportsEachChange),
     );
@@ -129,7 +129,7 @@ export class StreamFindings {
 
   /** The cuts that a simulation makes on purpose, which `beyondRoles` leaves out. */
   get staged(): readonly StreamFinding[] {
-    if (!originTraits(this.#observer.known.origin).isSimulation) return [];
+    if (!originTraits(this.#streamState.known.origin).isSimulation) return [];
     return this.#gather([], [this.detectors.losingLinks, this.detectors.reportedCuts]);
   }
 
@@ -142,7 +142,7 @@ export class StreamFindings {
     this.#noteGap();
     if (change.followsGap) this.#silences.noteLateChange(change.at);
 
-    const { known } = this.#observer;
+    const { known } = this.#streamState;
     for (const detector of this.#all) detector.onChange?.(change, known);
     if (mayChangeAdvice(change)) this.membersVersion += 1;
 
@@ -157,16 +157,16 @@ export class StreamFindings {
     }
   }
 
-  /** Passes a message to the detectors. Call it once the observer and the event log have it. */
+  /** Passes a message to the detectors. Call it once the stream state and the event log have it. */
   onMessage(message: Message, at: Instant): void {
     this.#noteGap();
 
     if (message.type === "event") {
-      const { isSimulation } = originTraits(this.#observer.known.origin);
+      const { isSimulation } = originTraits(this.#streamState.known.origin);
       const readers = isSimulation ? this.#simulatedEventReaders : this.#eventReaders;
       for (const detector of readers) detector.onSent?.(message, at);
     } else {
-      const { isDirect } = originTraits(this.#observer.known.origin);
+      const { isDirect } = originTraits(this.#streamState.known.origin);
       this.isLeftToSource ||= !isDirect && message.problems !== undefined;
       for (const report of message.type === "state" ? message.nodes : [message.node]) {
         for (const detector of this.#all) detector.onReport?.(report);
@@ -183,7 +183,7 @@ export class StreamFindings {
     // The picture shows at once that a member has answered, so the words must not say otherwise.
     const sender = message.type === "event" ? message.source : undefined;
     const isAwaited = sender !== undefined && this.detectors.replication.doubts.awaits(sender);
-    const isFew = this.#observer.known.nodes.size <= FEW_NODES;
+    const isFew = this.#streamState.known.nodes.size <= FEW_NODES;
     if (at >= this.#nextScanAt || (isAwaited && isFew)) this.scan(at);
   }
 
@@ -207,7 +207,7 @@ export class StreamFindings {
     this.#nextScanAt = at + SCAN_MS;
 
     const detectors = this.#isBehind ? [this.detectors.reportedCuts] : this.#all;
-    const moment = { cluster: this.#observer.known, at, isLeftToSource: this.isLeftToSource };
+    const moment = { cluster: this.#streamState.known, at, isLeftToSource: this.isLeftToSource };
     for (const detector of detectors) detector.scan?.(moment);
   }
 
@@ -222,7 +222,7 @@ export class StreamFindings {
     const others = [...absences, ...joinedAcrossGaps(ofMembers, this.#gaps)];
 
     // A source that lists its cuts dates them too, so no earlier silence does.
-    const losses = this.#observer.known.cuts ? [] : unreachable.findings;
+    const losses = this.#streamState.known.cuts ? [] : unreachable.findings;
     return withoutDuplicateFindings(withSides, others, losses).map((finding) =>
       this.#silences.findingWithBounds(finding),
     );
@@ -233,7 +233,7 @@ export class StreamFindings {
    * the source may then be idle for a long time.
    */
   #scanNowIfOpen(at: Instant, nodesLimit: number): void {
-    const isSmallEnough = this.#observer.known.nodes.size <= nodesLimit;
+    const isSmallEnough = this.#streamState.known.nodes.size <= nodesLimit;
     if (isSmallEnough && this.#hasOpenFinding) this.#nextScanAt = at;
   }
 
@@ -243,7 +243,7 @@ export class StreamFindings {
 
   /** Tells the detectors if messages may have been missed before the newest one. */
   #noteGap(): void {
-    const { connections, resumedAt, replies, known } = this.#observer;
+    const { connections, resumedAt, replies, known } = this.#streamState;
     const last = this.#lastMessage;
     const { now } = replies;
     const isNewConnection = connections !== this.#connections;
@@ -255,8 +255,8 @@ export class StreamFindings {
 
     const wasFrozen =
       elapsed(last, now) >= FROZEN_MS && originTraits(known.origin).includesPeerReports;
-    const wasSilent = resumedAt === now.at || this.#observer.findGapStart(now.at) !== undefined;
-    const wasWaiting = this.#observer.isWaiting && resumedAt !== now.at;
+    const wasSilent = resumedAt === now.at || this.#streamState.findGapStart(now.at) !== undefined;
+    const wasWaiting = this.#streamState.isWaiting && resumedAt !== now.at;
     if (wasSilent && !wasWaiting) this.#silences.add(last.at, now.at);
 
     if (isNewConnection && this.#hasOpenFinding) this.#gaps.set(last.at, now.at);

@@ -6,5 +6,5 @@ export {
   stepFrom,
 } from "./playhead-clock.ts";
 export { PastClusters } from "./past-clusters.ts";
-export { PastObserver } from "./past-observer.ts";
+export { PastStreamState } from "./past-stream-state.ts";
 export { createPastEventLog } from "./past-event-log.ts";

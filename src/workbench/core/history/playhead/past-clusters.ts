@@ -1,17 +1,13 @@
 /**
- * Gives the cluster at earlier instants that are asked for in any order. `PastObserver` starts over
+ * Gives the cluster at earlier instants that are asked for in any order. `PastStreamState` starts over
  * whenever it has to go back; this reads each segment of the journal once, and keeps every cluster.
  * It doesn't see what the journal gets afterwards, so make one for each job.
  */
 import { type Instant, entryOf, firstIndexWhere } from "../../../../viewer/core/base/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "../../../../viewer/core/cluster/index.ts";
-import {
-  type JournalSegment,
-  type ObserverJournal,
-  SegmentReader,
-} from "../../stream/journal/index.ts";
-import type { ConnectionStatus } from "../../stream/observer/index.ts";
-import { replay, segmentAt } from "./past-observer.ts";
+import { type JournalSegment, type Journal, SegmentReader } from "../../stream/journal/index.ts";
+import type { ConnectionStatus } from "../../stream/stream-state/index.ts";
+import { replay, segmentAt } from "./past-stream-state.ts";
 
 interface Version {
   readonly since: number;
@@ -19,10 +15,10 @@ interface Version {
 }
 
 export class PastClusters<Status extends ConnectionStatus = ConnectionStatus> {
-  readonly #journal: ObserverJournal<Status>;
+  readonly #journal: Journal<Status>;
   readonly #versions = new Map<JournalSegment<Status>, readonly Version[]>();
 
-  constructor(journal: ObserverJournal<Status>) {
+  constructor(journal: Journal<Status>) {
     this.#journal = journal;
   }
 
@@ -41,14 +37,14 @@ export class PastClusters<Status extends ConnectionStatus = ConnectionStatus> {
 
 function readVersions<Status extends ConnectionStatus>(segment: JournalSegment<Status>): Version[] {
   const reader = new SegmentReader(segment);
-  const observer = segment.observer.copy();
-  const versions: Version[] = [{ since: segment.at, cluster: observer.cluster }];
+  const streamState = segment.streamState.copy();
+  const versions: Version[] = [{ since: segment.at, cluster: streamState.cluster }];
 
   for (;;) {
     const entry = reader.next(Infinity as Instant);
     if (entry === undefined) return versions;
-    replay(entry, observer);
-    const { cluster } = observer;
+    replay(entry, streamState);
+    const { cluster } = streamState;
     if (cluster !== versions.at(-1)?.cluster) versions.push({ since: entry.at, cluster });
   }
 }

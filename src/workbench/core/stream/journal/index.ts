@@ -1,5 +1,5 @@
 export type { JournalEntry, JournalSegment } from "./journal-segment.ts";
-export { ObserverJournal } from "./journal.ts";
+export { Journal } from "./journal.ts";
 export {
   type CallFact,
   type ReplicationFact,

@@ -1,12 +1,12 @@
 /**
- * One segment of the journal: a copy of the observer, and the frames that arrived after it.
+ * One segment of the journal: a copy of the stream state, and the frames that arrived after it.
  * Replaying the frames on the copy gives the cluster at any instant in the segment.
  */
 import type { Instant } from "../../../../viewer/core/base/index.ts";
 import { bytesOfNode } from "../../../../viewer/core/cluster/index.ts";
 import type { DecodeResult } from "../../../../viewer/core/protocol/index.ts";
 import { MessageWriter } from "./message-log.ts";
-import type { Observer, ConnectionStatus } from "../observer/index.ts";
+import type { StreamState, ConnectionStatus } from "../stream-state/index.ts";
 import { TemplateTable } from "./templates.ts";
 
 export interface JournalFrame {
@@ -30,8 +30,8 @@ const NODES_LIMIT = 4_096;
  */
 const COPY_SHARE = 32;
 const TEMPLATES_LIMIT = 1_000_000;
-/** The estimated sizes of a copy of the observer, and of one entry in its map of nodes. */
-const OBSERVER_BYTES = 3_000;
+/** The estimated sizes of a copy of the stream state, and of one entry in its map of nodes. */
+const STREAM_STATE_BYTES = 3_000;
 const MAP_ENTRY_BYTES = 50;
 /** The bytes that each frame takes: 8 for its instant, and 4 for its length. */
 const FRAME_BYTES = 12;
@@ -45,8 +45,8 @@ const NOT_UNDERSTOOD = 2;
 
 export class JournalSegment<Status extends ConnectionStatus> {
   readonly at: Instant;
-  /** A copy of the observer as it was when the segment began. */
-  readonly observer: Observer<Status>;
+  /** A copy of the stream state as it was when the segment began. */
+  readonly streamState: StreamState<Status>;
   /** The number of frames. */
   length = 0;
   readonly messages: MessageWriter;
@@ -56,21 +56,21 @@ export class JournalSegment<Status extends ConnectionStatus> {
   #logged = 0;
   /** The number of messages and node updates that replaying the segment takes. */
   #work = 0;
-  /** An estimate of the observer's memory. */
+  /** An estimate of the stream state's memory. */
   readonly #copyBytes: number;
 
   /**
    * Starts a segment. It shares templates and unchanged nodes with `previous`, the segment before.
    */
-  constructor(at: Instant, observer: Observer<Status>, previous?: JournalSegment<Status>) {
+  constructor(at: Instant, streamState: StreamState<Status>, previous?: JournalSegment<Status>) {
     this.at = at;
-    this.observer = observer;
+    this.streamState = streamState;
     const known = previous?.messages.templates;
     const hasRoom = known !== undefined && known.bytes < TEMPLATES_LIMIT;
     this.messages = new MessageWriter(hasRoom ? known : new TemplateTable());
-    const before = previous?.observer.cluster.nodes;
-    let bytes = OBSERVER_BYTES;
-    for (const [uuid, node] of observer.cluster.nodes) {
+    const before = previous?.streamState.cluster.nodes;
+    let bytes = STREAM_STATE_BYTES;
+    for (const [uuid, node] of streamState.cluster.nodes) {
       bytes += MAP_ENTRY_BYTES + (before?.get(uuid) === node ? 0 : bytesOfNode(node));
     }
 
@@ -84,10 +84,10 @@ export class JournalSegment<Status extends ConnectionStatus> {
 
   /**
    * Whether it is time for a new segment. The frames may take up to `bytes`, or as much as the copy
-   * of the observer if that is more.
+   * of the stream state if that is more.
    */
   isFull(bytes: number): boolean {
-    const { size } = this.observer.cluster.nodes;
+    const { size } = this.streamState.cluster.nodes;
     return (
       this.length >= FRAMES_LIMIT ||
       this.#work >= Math.max(NODES_LIMIT, size * COPY_SHARE) ||
@@ -131,7 +131,7 @@ export class JournalSegment<Status extends ConnectionStatus> {
     this.messages.log.writeCount(STATUS);
     this.messages.addObject({ at, status });
     // Replaying a new connection marks every node as stale, which is one update for each.
-    this.#work += 1 + this.observer.cluster.nodes.size;
+    this.#work += 1 + this.streamState.cluster.nodes.size;
   }
 
   /** Frees what is needed only for further frames. */

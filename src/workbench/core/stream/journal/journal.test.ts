@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { instant, requireValue } from "../../../../viewer/core/base/index.ts";
-import { ObserverJournal } from "./journal.ts";
-import { Observer } from "../observer/index.ts";
+import { Journal } from "./journal.ts";
+import { StreamState } from "../stream-state/index.ts";
 import { SegmentReader } from "./segment-reader.ts";
 
 it.each([-1, 0, 5])("a journal that is cut at %s ms goes on with one stretch from there", (at) => {
-  const journal = new ObserverJournal(new Observer());
+  const journal = new Journal(new StreamState());
   journal.addFrame(instant(5), 10, 0, [], false);
   journal.cut(instant(at));
   expect(journal.segments.map((stretch) => stretch.at)).toContain(at);

@@ -1,16 +1,16 @@
 /**
- * The *journal* stores everything received, with periodic copies of the observer, so that the
+ * The *journal* stores everything received, with periodic copies of the stream state, so that the
  * cluster's state at any earlier instant can be rebuilt.
  *
  * It works like checkpoints and a write-ahead log. To show second 42, a reader takes the last
  * segment that began before then, and replays its frames up to second 42 on its copy of the
- * observer, which holds the cluster's state.
+ * stream state, which holds the cluster's state.
  */
 import { type Instant, requireValue } from "../../../../viewer/core/base/index.ts";
 import type { DecodeResult } from "../../../../viewer/core/protocol/index.ts";
 import { JournalSegment } from "./journal-segment.ts";
 import { LogTape } from "./log-tape.ts";
-import type { Observer, ConnectionStatus } from "../observer/index.ts";
+import type { StreamState, ConnectionStatus } from "../stream-state/index.ts";
 
 /**
  * What the journal needs of the event log. The two share one memory limit, and forget their oldest
@@ -38,11 +38,11 @@ const SEGMENT_SHARE = 16;
 const PLAIN_FRAMES = 64;
 const NOTHING: readonly DecodeResult[] = [];
 
-export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus> {
+export class Journal<Status extends ConnectionStatus = ConnectionStatus> {
   /** The segments, oldest first. There is always at least one, and the last is still growing. */
   readonly segments: JournalSegment<Status>[] = [];
-  /** The live observer, whose frames are logged here. */
-  readonly observer: Observer<Status>;
+  /** The live stream state, whose frames are logged here. */
+  readonly streamState: StreamState<Status>;
   /** What the messages said about the replicated log. It has a limit of its own. */
   readonly logTape = new LogTape();
   readonly #eventLog: SharedMemory;
@@ -50,8 +50,8 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
   #bytes = 0;
   #lastAt = 0 as Instant;
 
-  constructor(observer: Observer<Status>, eventLog = UNLIMITED) {
-    this.observer = observer;
+  constructor(streamState: StreamState<Status>, eventLog = UNLIMITED) {
+    this.streamState = streamState;
     this.#eventLog = eventLog;
     this.#beginSegment();
   }
@@ -83,7 +83,7 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
     this.enforceLimit();
   }
 
-  /** Drops what came after the instant. The next segment starts with the observer as it is now. */
+  /** Drops what came after the instant. The next segment starts with the stream state as it is now. */
   cut(at: Instant): void {
     // Drop the segments that start at or after the cut. That is all of them if a simulation goes
     // back to before its start. The last remaining segment may keep frames from after the cut,
@@ -129,6 +129,6 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
 
   #beginSegment(): void {
     const previous = this.segments.at(-1);
-    this.segments.push(new JournalSegment(this.#lastAt, this.observer.copy(), previous));
+    this.segments.push(new JournalSegment(this.#lastAt, this.streamState.copy(), previous));
   }
 }

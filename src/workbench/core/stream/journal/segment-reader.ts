@@ -19,7 +19,7 @@ import {
 import { FLOAT_BYTES, type NumberLog } from "./number-log.ts";
 import { LastNumbers, MESSAGE, type MessageWriter, REFUSAL, STATE } from "./message-log.ts";
 import type { Template, TemplateTable } from "./templates.ts";
-import type { ConnectionStatus } from "../observer/index.ts";
+import type { ConnectionStatus } from "../stream-state/index.ts";
 
 const NOTHING: readonly DecodeResult[] = [];
 

@@ -11,7 +11,7 @@ import {
   withBlanks,
   withoutBlanks,
 } from "../../../../viewer/core/cluster/index.ts";
-import { Problems } from "../observer/index.ts";
+import { Problems } from "../stream-state/index.ts";
 import {
   type Message,
   type NodeReport,

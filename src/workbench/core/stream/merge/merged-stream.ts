@@ -14,7 +14,7 @@
  * Frames enter at `add`, and `#newsIn` decides what is new in each message.
  */
 import { type Instant, START, instant } from "../../../../viewer/core/base/index.ts";
-import { carriedProblems } from "../observer/index.ts";
+import { carriedProblems } from "../stream-state/index.ts";
 import {
   type DecodeResult,
   type Frame,

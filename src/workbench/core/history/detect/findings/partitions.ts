@@ -21,7 +21,7 @@ import {
 } from "../../../../../viewer/core/cluster/index.ts";
 import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
 import { SILENCE_MS } from "../../../stream/merge/exporter-stream.ts";
-import type { Observer } from "../../../stream/observer/index.ts";
+import type { StreamState } from "../../../stream/stream-state/index.ts";
 import {
   type EventMessage,
   type Sides,
@@ -52,7 +52,7 @@ export class PartitionDetector extends Findings<"unreachable"> implements Detect
   readonly sightings = new PartitionSightings(SEARCH_MS);
   /** Whether the exporters have ever said whom they reach. */
   knowsReach = false;
-  readonly #observer: Observer;
+  readonly #streamState: StreamState;
   readonly #eventLog: EventLog;
   #searchAt = -Infinity;
   /** The sides that the last search saw, if any, and since when the searches have seen them. */
@@ -74,9 +74,9 @@ export class PartitionDetector extends Findings<"unreachable"> implements Detect
   /** When two sides last joined, or a member left. */
   #changedAt = 0;
 
-  constructor(observer: Observer, eventLog: EventLog) {
+  constructor(streamState: StreamState, eventLog: EventLog) {
     super();
-    this.#observer = observer;
+    this.#streamState = streamState;
     this.#eventLog = eventLog;
   }
 
@@ -105,7 +105,8 @@ export class PartitionDetector extends Findings<"unreachable"> implements Detect
   }
 
   onSent({ source }: EventMessage, at: Instant): void {
-    if (this.#observer.known.origin?.witnesses?.own.includes(source)) this.#ranAt.set(source, at);
+    if (this.#streamState.known.origin?.witnesses?.own.includes(source))
+      this.#ranAt.set(source, at);
   }
 
   scan({ cluster: { origin, nodes, counts }, at }: Moment): void {
@@ -117,7 +118,7 @@ export class PartitionDetector extends Findings<"unreachable"> implements Detect
     this.#cutSince = hasReach ? Math.min(this.#cutSince, at) : Infinity;
     if (nodes.size > PARTITION_NODES_LIMIT || (at < this.#searchAt && !hasReach)) return;
     this.#searchAt = hasReach ? at : SEARCH_MS * (Math.floor(at / SEARCH_MS) + 1);
-    this.search(this.#observer.cluster, at);
+    this.search(this.#streamState.cluster, at);
   }
 
   /** Looks for a partition now, however recent the last search is. */

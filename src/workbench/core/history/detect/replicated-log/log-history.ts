@@ -1,11 +1,7 @@
 /** Answers the page's questions about the replicated log, for any instant of a journal. */
 import { type Instant, START, instant } from "../../../../../viewer/core/base/index.ts";
-import {
-  CELL_MEMBERS_LIMIT,
-  type ObserverJournal,
-  reportOf,
-} from "../../../stream/journal/index.ts";
-import type { ConnectionStatus } from "../../../stream/observer/index.ts";
+import { CELL_MEMBERS_LIMIT, type Journal, reportOf } from "../../../stream/journal/index.ts";
+import type { ConnectionStatus } from "../../../stream/stream-state/index.ts";
 import { habitsOf } from "../../../../../viewer/core/protocol/index.ts";
 import type {
   EntryId,
@@ -18,7 +14,7 @@ import type {
   ReplicatedLogs,
   WriteFacts,
 } from "../../../stream/replicated-log/index.ts";
-import { PastObserver } from "../../playhead/index.ts";
+import { PastStreamState } from "../../playhead/index.ts";
 import { evidenceBetween } from "./evidence.ts";
 import { LostWrites } from "./lost-writes.ts";
 import { ReplicationProgress, SAMPLE_MS, TREND_MS } from "./progress.ts";
@@ -32,29 +28,29 @@ const WATCHES_LIMIT = 8;
 const BURST_FACTS_LIMIT = 2_000;
 
 export class JournalLogHistory<Status extends ConnectionStatus> implements ReplicatedLogHistory {
-  readonly #journal: ObserverJournal<Status>;
+  readonly #journal: Journal<Status>;
   /**
    * The cached readers, with the most recently used last. The view, a replay and the summary may
    * each be at another instant, and so need one each.
    */
   #readers: readonly TapeReader[] = [];
   readonly #watches = new Map<string, { reader: TapeReader; watch: WriteWatch; isOver: boolean }>();
-  readonly #past: readonly (readonly [agoMs: number, observer: PastObserver<Status>])[];
+  readonly #past: readonly (readonly [agoMs: number, past: PastStreamState<Status>])[];
   readonly #view = new Unchanged<LogView>(NONE);
   readonly #lost = new Unchanged<SettledWrites | undefined>(undefined);
   readonly #lostWrites: LostWrites;
   /** When a busy cluster's bars were last worked out. */
   #barsAt = -Infinity;
 
-  constructor(journal: ObserverJournal<Status>) {
+  constructor(journal: Journal<Status>) {
     this.#journal = journal;
     this.#lostWrites = new LostWrites(journal.logTape, (at) => this.lastLostWrite(at));
-    this.#past = [TREND_MS, 0].map((agoMs) => [agoMs, new PastObserver(journal)]);
+    this.#past = [TREND_MS, 0].map((agoMs) => [agoMs, new PastStreamState(journal)]);
   }
 
   viewAt(at = this.#now): LogView {
-    const { logTape, observer } = this.#journal;
-    const isLast = at >= this.#now && observer.status?.type !== "open";
+    const { logTape, streamState } = this.#journal;
+    const isLast = at >= this.#now && streamState.status?.type !== "open";
     if (at >= this.#barsAt && at < this.#barsAt + SAMPLE_MS && !isLast) return this.#view.value;
 
     const reader = this.#readerAt(factsUntil(logTape, at));
@@ -110,7 +106,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
   }
 
   write({ index, term }: EntryId): WriteFacts | undefined {
-    const { logTape, observer } = this.#journal;
+    const { logTape, streamState } = this.#journal;
     const key = `${index} ${term}`;
     let followed = this.#watches.get(key);
     if (!followed?.reader.isValid) {
@@ -136,13 +132,13 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     }
 
     const { facts } = watch;
-    return facts && observer.known.counts.listed === 0
+    return facts && streamState.known.counts.listed === 0
       ? { ...facts, voters: [], majority: undefined }
       : facts;
   }
 
   get #now(): Instant {
-    return this.#journal.observer.lastFrameAt ?? START;
+    return this.#journal.streamState.lastFrameAt ?? START;
   }
 
   /** It is undefined in a busy cluster, whose logs needn't be worked out for this. */
@@ -154,8 +150,8 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
   }
 
   #newReader(target: number): TapeReader {
-    const { logTape, observer } = this.#journal;
-    return new TapeReader(logTape, target, habitsOf(observer.known.origin));
+    const { logTape, streamState } = this.#journal;
+    return new TapeReader(logTape, target, habitsOf(streamState.known.origin));
   }
 
   /**
@@ -176,7 +172,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
    */
   #progressBeforeTape(at: Instant): ReplicationProgress | undefined {
     if (!this.#journal.logTape.chunks[0]?.first) return undefined;
-    const progress = new ReplicationProgress(habitsOf(this.#journal.observer.known.origin));
+    const progress = new ReplicationProgress(habitsOf(this.#journal.streamState.known.origin));
     for (const [agoMs, past] of this.#past) {
       const then = instant(Math.max(past.from, at - agoMs));
       const reports = Array.from(past.at(then).known.nodes.values(), (node) =>

@@ -7,7 +7,7 @@ import {
   since,
 } from "../../../../../viewer/core/base/index.ts";
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
-import { CATCH_UP_MS } from "../../../stream/observer/index.ts";
+import { CATCH_UP_MS } from "../../../stream/stream-state/index.ts";
 import type { Incident } from "../incidents/index.ts";
 import type { BusyTimes } from "./busy-times.ts";
 import type { Gap } from "./gaps.ts";

@@ -10,7 +10,7 @@ import {
   isLeading,
   isTakingPart,
 } from "../../../../../viewer/core/cluster/index.ts";
-import { CATCH_UP_MS } from "../../../stream/observer/index.ts";
+import { CATCH_UP_MS } from "../../../stream/stream-state/index.ts";
 import type { ClusterUpdate, GapChanges, MemberRoles } from "../incidents/index.ts";
 import { findGapChanges } from "./gap-changes.ts";
 import { SHORT_GAP_MS } from "./gaps.ts";

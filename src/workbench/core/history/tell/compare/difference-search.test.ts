@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
-import { ObserverJournal } from "../../../stream/journal/index.ts";
-import { Observer, type ConnectionStatus } from "../../../stream/observer/index.ts";
+import { Journal } from "../../../stream/journal/index.ts";
+import { StreamState, type ConnectionStatus } from "../../../stream/stream-state/index.ts";
 import type { Cluster } from "../../../../../viewer/core/cluster/index.ts";
 import { decode } from "../../../../../viewer/core/protocol/index.ts";
 import { compareClusters, hasCommonNodes } from "./compare-clusters.ts";
@@ -16,7 +16,7 @@ interface Came {
 }
 
 /** As an inbox takes it in. */
-function take(belief: Observer, journal: ObserverJournal, { at: time, wire }: Came): void {
+function take(belief: StreamState, journal: Journal, { at: time, wire }: Came): void {
   const at = instant(time);
   if (wire === "open" || wire === "offline") {
     belief.setStatus({ type: wire, at });
@@ -34,9 +34,9 @@ function take(belief: Observer, journal: ObserverJournal, { at: time, wire }: Ca
   journal.addFrame(at, wire.length, more.length === 0 ? 1 : 0, more);
 }
 
-function journalOf(all: readonly Came[]): ObserverJournal {
-  const belief = new Observer();
-  const journal = new ObserverJournal<ConnectionStatus>(belief);
+function journalOf(all: readonly Came[]): Journal {
+  const belief = new StreamState();
+  const journal = new Journal<ConnectionStatus>(belief);
   for (const came of [{ at: 0, wire: "open" }, ...all]) take(belief, journal, came);
   return journal;
 }
@@ -73,8 +73,8 @@ function foundIn(a: Recorded, b: Recorded, shift = 0): readonly Divergence[] {
 /** What both say at an instant, folded anew from the beginning; what is not said again stands. */
 function naively(a: Recorded, b: Recorded, shift: number): readonly Divergence[] {
   const at = ({ came }: Recorded, time: number): { cluster: Cluster; lost: boolean } => {
-    const belief = new Observer();
-    const journal = new ObserverJournal<ConnectionStatus>(belief);
+    const belief = new StreamState();
+    const journal = new Journal<ConnectionStatus>(belief);
     for (const one of [{ at: 0, wire: "open" }, ...came]) {
       if (one.at <= time) take(belief, journal, one);
     }

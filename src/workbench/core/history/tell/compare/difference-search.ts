@@ -5,12 +5,12 @@
  */
 import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
 import {
-  type ObserverJournal,
+  type Journal,
   type JournalEntry,
   type JournalSegment,
   SegmentReader,
 } from "../../../stream/journal/index.ts";
-import type { ConnectionStatus, Observer } from "../../../stream/observer/index.ts";
+import type { ConnectionStatus, StreamState } from "../../../stream/stream-state/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -24,7 +24,7 @@ import type { DecodeResult } from "../../../../../viewer/core/protocol/index.ts"
 import { reportedStatusOf } from "./compare-clusters.ts";
 
 export interface ComparedRecording<Status extends ConnectionStatus> {
-  readonly journal: ObserverJournal<Status>;
+  readonly journal: Journal<Status>;
   /** The range to compare, on the recording's own clock. */
   readonly from: number;
   readonly to: number;
@@ -125,17 +125,17 @@ class ChangeReader<Status extends ConnectionStatus> {
   readonly #tracker: DifferenceTracker;
   /** The segments that are not read yet. */
   readonly #segments: JournalSegment<Status>[];
-  readonly #observer: Observer<Status>;
+  readonly #streamState: StreamState<Status>;
   #reader: SegmentReader<Status> | undefined;
   #next: JournalEntry<Status> | undefined;
 
   /** Starts at the oldest change in the journal. */
-  constructor(pane: PaneIndex, journal: ObserverJournal<Status>, tracker: DifferenceTracker) {
+  constructor(pane: PaneIndex, journal: Journal<Status>, tracker: DifferenceTracker) {
     this.#pane = pane;
     this.#tracker = tracker;
     this.#segments = [...journal.segments];
-    this.#observer = (journal.segments[0]?.observer ?? journal.observer).copy();
-    tracker.begin(pane, this.#observer.cluster);
+    this.#streamState = (journal.segments[0]?.streamState ?? journal.streamState).copy();
+    tracker.begin(pane, this.#streamState.cluster);
   }
 
   /** The instant of the next change, on the recording's clock; infinite at its end. */
@@ -151,7 +151,7 @@ class ChangeReader<Status extends ConnectionStatus> {
   }
 
   get isLost(): boolean {
-    return this.#observer.status?.type === LOST;
+    return this.#streamState.status?.type === LOST;
   }
 
   read(): void {
@@ -166,16 +166,16 @@ class ChangeReader<Status extends ConnectionStatus> {
   }
 
   #setStatus(status: Status): void {
-    if (!this.#observer.setStatus(status)) return;
+    if (!this.#streamState.setStatus(status)) return;
     this.#tracker.setDescribed(this.#pane, false);
-    for (const node of this.#observer.cluster.nodes.values()) {
+    for (const node of this.#streamState.cluster.nodes.values()) {
       this.#tracker.change(this.#pane, node, node);
     }
   }
 
   #apply(at: Instant, all: readonly DecodeResult[]): void {
     for (const decoded of all) {
-      this.#observer.apply(decoded, at, ({ before, after }) =>
+      this.#streamState.apply(decoded, at, ({ before, after }) =>
         this.#tracker.change(this.#pane, before, after),
       );
       if (decoded.ok && describesNodes(decoded.value)) this.#tracker.setDescribed(this.#pane, true);

@@ -42,12 +42,12 @@ function replayOf(
   const to = winner === undefined ? undefined : eventLog.lastAt;
 
   const [election] = new EventLogHistory(eventLog).read({
-    cluster: inbox.journal.observer.cluster,
+    cluster: inbox.journal.streamState.cluster,
     until: eventLog.next,
   }).elections;
 
   const span = { ...election!, splits, after: 0, from: instant(2_000), to, winner };
-  return replayElection(eventLog, inbox.journal.observer.cluster, span, String);
+  return replayElection(eventLog, inbox.journal.streamState.cluster, span, String);
 }
 
 function stepsOf(...election: Parameters<typeof replayOf>): readonly ReplayStep[] {

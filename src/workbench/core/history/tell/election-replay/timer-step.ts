@@ -20,7 +20,7 @@ import {
   isLearner,
   statusOf,
 } from "../../../../../viewer/core/cluster/index.ts";
-import type { ElectionTimers } from "../../../stream/observer/index.ts";
+import type { ElectionTimers } from "../../../stream/stream-state/index.ts";
 import {
   electionKindOf,
   habitsOf,

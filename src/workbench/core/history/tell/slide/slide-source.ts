@@ -1,6 +1,6 @@
 /** What slides are made from. A replay comes back to the same positions, so their logs are kept. */
 import { entryOf } from "../../../../../viewer/core/base/index.ts";
-import type { ObserverJournal } from "../../../stream/journal/index.ts";
+import type { Journal } from "../../../stream/journal/index.ts";
 import type {
   LogMoment,
   ReplicatedLogHistory,
@@ -13,7 +13,7 @@ export class SlideSource {
   readonly clusters: PastClusters;
   readonly #logs = new Map<string, ReplicatedLogs>();
 
-  constructor(journal: ObserverJournal, history: ReplicatedLogHistory) {
+  constructor(journal: Journal, history: ReplicatedLogHistory) {
     this.history = history;
     this.clusters = new PastClusters(journal);
   }

@@ -46,7 +46,7 @@ function write(others: Record<string, string>, accepting: readonly string[]) {
   }
 
   const replay = (index = 2) => {
-    const { cluster } = inbox.journal.observer;
+    const { cluster } = inbox.journal.streamState;
     const slides = new SlideSource(inbox.journal, history);
     const source = { slides, eventLog, cluster, elections, nameOf: String };
     return replayWrite({ index, term: 1 }, source);

@@ -1,4 +1,4 @@
-/** Rebuilds an observer's earlier state from the last copy in the journal and what came since. */
+/** Rebuilds an earlier stream state from the last copy in the journal and what came since. */
 import {
   type Instant,
   JUST_MS,
@@ -11,31 +11,31 @@ import {
   SegmentReader,
   type JournalEntry,
   type JournalSegment,
-  type ObserverJournal,
+  type Journal,
 } from "../../stream/journal/index.ts";
-import type { ConnectionStatus, Observer } from "../../stream/observer/index.ts";
+import type { ConnectionStatus, StreamState } from "../../stream/stream-state/index.ts";
 
 interface Reading<Status extends ConnectionStatus> {
   readonly segment: JournalSegment<Status>;
   readonly reader: SegmentReader<Status>;
-  readonly observer: Observer<Status>;
+  readonly streamState: StreamState<Status>;
 }
 
-/** Applies a message to the observer, for a caller that watches what it does. */
+/** Applies a message to the stream state, for a caller that watches what it does. */
 type Apply<Status extends ConnectionStatus> = (
   message: DecodeResult,
-  observer: Observer<Status>,
+  streamState: StreamState<Status>,
 ) => void;
 
-export class PastObserver<Status extends ConnectionStatus> {
-  readonly #journal: ObserverJournal<Status>;
+export class PastStreamState<Status extends ConnectionStatus> {
+  readonly #journal: Journal<Status>;
   #reading: Reading<Status> | undefined;
   #at = -Infinity;
   /** The answers of `clusterDuring` for that instant, by the number of changes. */
   #course: Cluster[] | undefined;
   #firstNode: { readonly segment: JournalSegment<Status>; readonly at: Instant } | undefined;
 
-  constructor(journal: ObserverJournal<Status>) {
+  constructor(journal: Journal<Status>) {
     this.#journal = journal;
   }
 
@@ -47,20 +47,21 @@ export class PastObserver<Status extends ConnectionStatus> {
   /** The oldest instant with a node to show. Just after connecting, the cluster is still empty. */
   get firstNodeAt(): Instant {
     const [segment] = this.#journal.segments;
-    if (segment === undefined || this.#journal.observer.cluster.nodes.size === 0) return this.from;
+    if (segment === undefined || this.#journal.streamState.cluster.nodes.size === 0)
+      return this.from;
     if (this.#firstNode?.segment !== segment) {
       this.#firstNode = { segment, at: findFirstNode(segment) };
     }
     return this.#firstNode.at;
   }
 
-  /** Returns the observer as it was at `at`. Don't keep it: the next call may change it. */
-  at(at: Instant): Observer<Status> {
+  /** Returns the stream state as it was at `at`. Don't keep it: the next call may change it. */
+  at(at: Instant): StreamState<Status> {
     const segment = segmentAt(this.#journal, at);
     if (this.#reading?.segment !== segment || at < this.#at) {
       const reader = new SegmentReader(segment);
-      const observer = segment.observer.copy();
-      this.#reading = { segment, reader, observer };
+      const streamState = segment.streamState.copy();
+      this.#reading = { segment, reader, streamState };
     }
 
     this.#course = undefined;
@@ -79,33 +80,33 @@ export class PastObserver<Status extends ConnectionStatus> {
 
     // Read the instant to its end, so that the reading can go on from there.
     const course = this.#course;
-    this.#readUntil(at, (message, observer) => {
+    this.#readUntil(at, (message, streamState) => {
       let count = course.length - 1;
       const before = course[count] as Cluster;
-      observer.apply(message, at, (change) => {
+      streamState.apply(message, at, (change) => {
         count += Number(isNews(change));
       });
       while (course.length < count) course.push(before);
-      course[count] = observer.cluster;
+      course[count] = streamState.cluster;
     });
 
     return course[Math.min(changes, course.length - 1)] as Cluster;
   }
 
-  #readUntil(at: Instant, apply?: Apply<Status>): Observer<Status> {
+  #readUntil(at: Instant, apply?: Apply<Status>): StreamState<Status> {
     this.#at = at;
-    const { reader, observer } = this.#reading as Reading<Status>;
+    const { reader, streamState } = this.#reading as Reading<Status>;
     for (let entry = reader.next(at); entry !== undefined; entry = reader.next(at)) {
-      replay(entry, observer, apply);
+      replay(entry, streamState, apply);
     }
 
-    return observer;
+    return streamState;
   }
 }
 
 /** The last segment that begins at the instant or before; else the first. */
 export function segmentAt<Status extends ConnectionStatus>(
-  { segments }: ObserverJournal<Status>,
+  { segments }: Journal<Status>,
   at: Instant,
 ): JournalSegment<Status> {
   const after = firstIndexWhere(1, segments.length, (i) => (segments[i]?.at ?? 0) > at);
@@ -115,12 +116,12 @@ export function segmentAt<Status extends ConnectionStatus>(
 /** When the segment first has a node; its end if it never does. */
 function findFirstNode<Status extends ConnectionStatus>(segment: JournalSegment<Status>): Instant {
   const reader = new SegmentReader(segment);
-  const observer = segment.observer.copy();
+  const streamState = segment.streamState.copy();
   let { at } = segment;
-  while (observer.cluster.nodes.size === 0) {
+  while (streamState.cluster.nodes.size === 0) {
     const entry = reader.next(Infinity as Instant);
     if (entry === undefined) break;
-    replay(entry, observer);
+    replay(entry, streamState);
     at = entry.at;
   }
 
@@ -129,23 +130,23 @@ function findFirstNode<Status extends ConnectionStatus>(segment: JournalSegment<
 
 export function replay<Status extends ConnectionStatus>(
   entry: JournalEntry<Status>,
-  observer: Observer<Status>,
+  streamState: StreamState<Status>,
   apply?: Apply<Status>,
 ): void {
   if ("status" in entry) {
-    observer.setStatus(entry.status);
+    streamState.setStatus(entry.status);
     return;
   }
   const { at, bytes, events, decoded, isUnderstood } = entry;
-  observer.onFrame(at, bytes);
+  streamState.onFrame(at, bytes);
   for (const one of decoded) {
     if (apply === undefined) {
-      observer.apply(one, at);
+      streamState.apply(one, at);
     } else {
-      apply(one, observer);
+      apply(one, streamState);
     }
   }
 
-  if (events > 0) observer.messageCounts.addMessage("event", events);
-  if (isUnderstood) observer.onMessage(at);
+  if (events > 0) streamState.messageCounts.addMessage("event", events);
+  if (isUnderstood) streamState.onMessage(at);
 }

@@ -1,13 +1,13 @@
-/** The observer's earlier state is rebuilt from a journal that may keep few of its frames. */
+/** An earlier stream state is rebuilt from a journal that may keep few of its frames. */
 import * as fc from "fast-check";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SharedMemory } from "../../stream/journal/journal.ts";
 import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
-import { ObserverJournal } from "../../stream/journal/index.ts";
-import { Observer } from "../../stream/observer/index.ts";
+import { Journal } from "../../stream/journal/index.ts";
+import { StreamState } from "../../stream/stream-state/index.ts";
 import { type DecodeResult, decode, encode } from "../../../../viewer/core/protocol/index.ts";
 import { anyMessage } from "../../../../../tests/support/core/index.ts";
-import { PastObserver } from "./past-observer.ts";
+import { PastStreamState } from "./past-stream-state.ts";
 import { shortOrLong } from "../../../../../tests/support/core/long.ts";
 
 /** A frame, or a new status of the connection. */
@@ -17,43 +17,43 @@ interface Received {
 }
 
 interface Live {
-  readonly observer: Observer;
-  readonly journal: ObserverJournal;
+  readonly streamState: StreamState;
+  readonly journal: Journal;
   readonly memory: { spareBytes: number } & SharedMemory;
 }
 
 function createLive(spareBytes: number): Live {
   const memory = { spareBytes, from: -Infinity as Instant, forgetBefore: () => undefined };
-  const observer = new Observer();
-  return { observer, memory, journal: new ObserverJournal(observer, memory) };
+  const streamState = new StreamState();
+  return { streamState, memory, journal: new Journal(streamState, memory) };
 }
 
 /** As the inbox does. */
-function receive({ observer, journal }: Live, { at: time, wire }: Received): void {
+function receive({ streamState, journal }: Live, { at: time, wire }: Received): void {
   const at = instant(time);
   if (wire === "open" || wire === "lost") {
     const status = { type: wire, at };
-    observer.setStatus(status);
+    streamState.setStatus(status);
     journal.addStatus(status);
     return;
   }
 
-  observer.onFrame(at, wire.length);
+  streamState.onFrame(at, wire.length);
   let events = 0;
   const others: DecodeResult[] = [];
   const decoded = decode(wire);
   for (const one of decoded) {
-    if (one.ok && one.value.type === "event" && observer.saysNothingNew(one.value, at)) {
-      observer.messageCounts.addMessage("event");
+    if (one.ok && one.value.type === "event" && streamState.saysNothingNew(one.value, at)) {
+      streamState.messageCounts.addMessage("event");
       events += 1;
     } else {
-      observer.apply(one, at);
+      streamState.apply(one, at);
       others.push(one);
     }
   }
 
   const isUnderstood = decoded.some(({ ok }) => ok);
-  if (isUnderstood) observer.onMessage(at);
+  if (isUnderstood) streamState.onMessage(at);
   journal.addFrame(at, wire.length, events, others, isUnderstood);
 }
 
@@ -65,7 +65,7 @@ function summaryOf({
   connections,
   messageCounts,
   pace,
-}: Observer) {
+}: StreamState) {
   // The rate is an average, and depends on when it was asked for.
   const { rate: _, ...counts } = messageCounts.snapshot(
     lastFrameAt ?? instant(0),
@@ -175,7 +175,7 @@ describe("the observer's state at an earlier instant", () => {
       await fc.assert(
         fc.property(fc.array(act, { minLength: 1, maxLength: 24 }), (acts) => {
           const live = createLive(30_000);
-          const past = new PastObserver(live.journal);
+          const past = new PastStreamState(live.journal);
           let received: Received[] = [];
           let now = 0;
 
@@ -184,10 +184,10 @@ describe("the observer's state at an earlier instant", () => {
             receive(live, { at: now, wire });
           };
 
-          const foldTo = (at: number): Observer => {
+          const foldTo = (at: number): StreamState => {
             const fresh = createLive(Infinity);
             for (const one of received) if (one.at <= at) receive(fresh, one);
-            return fresh.observer;
+            return fresh.streamState;
           };
 
           const instantAt = (share: number): number => past.from + (now - past.from) * share;
@@ -205,7 +205,7 @@ describe("the observer's state at an earlier instant", () => {
             } else if (one.type === "cut") {
               now = instantAt(one.part);
               received = received.filter(({ at }) => at <= now);
-              live.observer.copyFrom(past.at(instant(now)).copy());
+              live.streamState.copyFrom(past.at(instant(now)).copy());
               live.journal.cut(instant(now));
             } else {
               const at = instantAt(one.part);
@@ -213,7 +213,7 @@ describe("the observer's state at an earlier instant", () => {
             }
           }
 
-          expect(summaryOf(past.at(instant(now)))).toEqual(summaryOf(live.observer));
+          expect(summaryOf(past.at(instant(now)))).toEqual(summaryOf(live.streamState));
         }),
         { numRuns: shortOrLong(12, 60) },
       );
@@ -271,7 +271,7 @@ describe("a journal", () => {
 describe("the cluster in the course of an instant", () => {
   const reportOf = (uuid: string, state: string): string =>
     encode({ type: "nodechange", action: "update", node: { uuid, state } });
-  const rolesIn = ({ nodes }: Observer["cluster"]): string =>
+  const rolesIn = ({ nodes }: StreamState["cluster"]): string =>
     Array.from(nodes.values(), ({ role }) => role).join();
 
   function createFollowers(): Live {
@@ -283,7 +283,7 @@ describe("the cluster in the course of an instant", () => {
 
   it("has as many changes as are asked for, also of a frame that comes after the first question", () => {
     const live = createFollowers();
-    const past = new PastObserver(live.journal);
+    const past = new PastStreamState(live.journal);
     const rolesAfter = (changes: number) => rolesIn(past.clusterDuring(instant(2), changes));
     receive(live, { at: 2, wire: `[${reportOf("a", "candidate")},${reportOf("b", "candidate")}]` });
     expect([1, 0, 2].map(rolesAfter)).toEqual([
@@ -294,7 +294,7 @@ describe("the cluster in the course of an instant", () => {
 
     receive(live, { at: 2, wire: reportOf("a", "follower") });
     expect([2, 3].map(rolesAfter)).toEqual(["candidate,candidate", "follower,candidate"]);
-    expect(summaryOf(past.at(instant(2)))).toEqual(summaryOf(live.observer));
+    expect(summaryOf(past.at(instant(2)))).toEqual(summaryOf(live.streamState));
   });
 
   it("applies each message once, while the instants go forwards", () => {
@@ -303,9 +303,9 @@ describe("the cluster in the course of an instant", () => {
     const wire = `[${reportOf("a", "candidate")},${reportOf("a", "follower")}]`;
     for (const at of times) receive(live, { at, wire });
 
-    const apply = vi.spyOn(Observer.prototype, "apply");
+    const apply = vi.spyOn(StreamState.prototype, "apply");
     onTestFinished(() => apply.mockRestore());
-    const past = new PastObserver(live.journal);
+    const past = new PastStreamState(live.journal);
     for (const at of times) {
       expect(rolesIn(past.clusterDuring(at, 0))).toBe("follower,follower");
       expect(rolesIn(past.clusterDuring(at, 1))).toBe("candidate,follower");

@@ -38,7 +38,7 @@ import type {
 } from "../../../../viewer/core/picture/overlays/index.ts";
 import { HeartbeatRecords } from "./heartbeat-records.ts";
 import { type DatedRecord, MemberRecords } from "./member-records.ts";
-import type { Observer } from "./observer.ts";
+import type { StreamState } from "./stream-state.ts";
 import { TimerRestarts } from "./timer-restarts.ts";
 
 /** Timers are drawn in clusters of up to 15 nodes, so the calls of larger ones are not read. */
@@ -69,12 +69,13 @@ export class ElectionTimers implements ShownTimers {
   /** For each `details`, the protocol's name if it is a call that matters here, or its reply. */
   readonly #kinds = new Map<string, string | null>();
 
-  /** Takes in a message that the observer has applied. */
-  add(message: Message, at: Instant, observer: Pick<Observer, "known" | "pace">): void {
-    const { known } = observer;
-    if (message.type !== "event") this.#needsLeader = observer.pace.comesFromLeader(known.origin);
+  /** Takes in a message that the stream state has applied. */
+  add(message: Message, at: Instant, streamState: Pick<StreamState, "known" | "pace">): void {
+    const { known } = streamState;
+    if (message.type !== "event")
+      this.#needsLeader = streamState.pace.comesFromLeader(known.origin);
     if (message.type === "event") {
-      return this.#addEvent(message, at, known, observer.pace.isRegular);
+      return this.#addEvent(message, at, known, streamState.pace.isRegular);
     }
 
     const reports = message.type === "state" ? message.nodes : [message.node];

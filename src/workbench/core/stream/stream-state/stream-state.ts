@@ -1,5 +1,5 @@
 /**
- * The *observer* holds everything that is known at one instant: the cluster, the connection, the
+ * The *stream state* holds everything that is known at one instant: the cluster, the connection, the
  * message counts and the stream's pace. An earlier state is rebuilt by taking a copy from that time
  * and applying the later messages to it.
  *
@@ -87,7 +87,7 @@ export interface ConnectionStatus {
 export const CATCH_UP_MS = 1_000;
 const UUID_EXCERPT_LENGTH = 120;
 
-export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
+export class StreamState<Status extends ConnectionStatus = ConnectionStatus> {
   status: Status | undefined;
   lastFrameAt: Instant | undefined;
   openedAt: Instant | undefined;
@@ -112,7 +112,7 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
   /** How often the source usually sends, from which a gap is recognised. */
   pace = new HeartbeatPace();
 
-  // The state of `interpret`. Copies of the observer don't get it, because the journal stores the
+  // The state of `interpret`. Copies of the stream state don't get it, because the journal stores the
   // changes that were inferred.
   readonly #contacts = new ContactTable();
   readonly #verdicts = new Verdicts(
@@ -412,13 +412,13 @@ export class Observer<Status extends ConnectionStatus = ConnectionStatus> {
     return this.#cluster;
   }
 
-  copy(): Observer<Status> {
-    const copy = new Observer<Status>();
+  copy(): StreamState<Status> {
+    const copy = new StreamState<Status>();
     copy.copyFrom(this);
     return copy;
   }
 
-  copyFrom(other: Observer<Status>): void {
+  copyFrom(other: StreamState<Status>): void {
     this.#draft = undefined;
     this.#cluster = other.cluster;
     Object.assign(this, other, {
