@@ -34,7 +34,7 @@ export function attemptsWith(
           },
           onClose: (end) => socket.onClose(end),
         }),
-      after: (milliseconds, call) => clock.after(milliseconds, call),
+      after: (milliseconds, callback) => clock.after(milliseconds, callback),
       secondSocketMs: QUERY_TIMEOUT_MS,
       mayBeRefusal,
       onOpen: (lines) => handlers.onOpen(lines),

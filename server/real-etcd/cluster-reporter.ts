@@ -213,11 +213,11 @@ export class EtcdReporter {
     const now = (): number => performance.now();
     const forth = new LinkEvents(`${one.number}-${other.number}`, now);
     const back = new LinkEvents(`${other.number}-${one.number}`, now);
-    this.#addLink(one, other, { calls: forth, replies: back });
-    this.#addLink(other, one, { calls: back, replies: forth });
+    this.#addLink(one, other, { requests: forth, replies: back });
+    this.#addLink(other, one, { requests: back, replies: forth });
   }
 
-  #addLink(from: Member, to: Member, events: Record<"calls" | "replies", LinkEvents>): void {
+  #addLink(from: Member, to: Member, events: Record<"requests" | "replies", LinkEvents>): void {
     const key = linkKey(from.uuid, to.uuid);
     this.#links.set(key, {
       obstacle: () => {
@@ -234,7 +234,7 @@ export class EtcdReporter {
   #onMessage(
     from: Member,
     to: Member,
-    { calls, replies }: Record<"calls" | "replies", LinkEvents>,
+    { requests, replies }: Record<"requests" | "replies", LinkEvents>,
     message: WireMessage,
     loss: MessageLoss | undefined,
   ): void {
@@ -243,7 +243,7 @@ export class EtcdReporter {
     if (from.state.changes !== changes) this.#report(from);
     const fields = isWireReply(message)
       ? replies.onReply(message)
-      : calls.onCall(message, loss !== undefined);
+      : requests.onRequest(message, loss !== undefined);
     if (fields === undefined || !this.#isListed(from) || !this.#isListed(to)) return;
 
     if (fields.details === "install-snapshot-reply") from.state.onSnapshot(message.index);

@@ -1,6 +1,6 @@
 /**
  * Turns the messages between one caller and one callee into events. etcd's replies carry no id, so
- * each is paired with its call by term and index. Under load only some calls become events.
+ * each is paired with its request by term and index. Under load only some requests become events.
  */
 import { entryOf } from "../../src/viewer/core/base/index.ts";
 import { ENTRIES_LIMIT, type EventMessage } from "../../src/viewer/core/protocol/index.ts";
@@ -11,7 +11,7 @@ import { MESSAGE, type WireMessage } from "./wire-decoder.ts";
 
 export type LinkEvent = Pick<EventMessage, "details" | "id" | "payload">;
 
-const CALLS: ReadonlyMap<number, string> = new Map([
+const REQUESTS: ReadonlyMap<number, string> = new Map([
   [MESSAGE.proposal, "write-request"],
   [MESSAGE.append, "append-entries"],
   [MESSAGE.vote, "request-vote"],
@@ -23,8 +23,8 @@ const CALLS: ReadonlyMap<number, string> = new Map([
   [MESSAGE.preVote, "pre-vote"],
 ]);
 
-/** For each reply, the type of its call. */
-const CALL_OF_REPLY: ReadonlyMap<number, number> = new Map([
+/** For each reply, the type of its request. */
+const REQUEST_OF_REPLY: ReadonlyMap<number, number> = new Map([
   [MESSAGE.appendReply, MESSAGE.append],
   [MESSAGE.voteReply, MESSAGE.vote],
   [MESSAGE.heartbeatReply, MESSAGE.heartbeat],
@@ -35,7 +35,7 @@ const CALL_OF_REPLY: ReadonlyMap<number, number> = new Map([
 /** How many messages of one type become events on one link. Elections stay far below this limit. */
 const EVENT_RATE = { perSecond: 10, burst: 40 };
 
-interface WaitingCall {
+interface WaitingRequest {
   readonly id: string;
   readonly type: number;
   readonly term: number;
@@ -44,15 +44,15 @@ interface WaitingCall {
 }
 
 export function isWireReply({ type }: WireMessage): boolean {
-  return CALL_OF_REPLY.has(type);
+  return REQUEST_OF_REPLY.has(type);
 }
 
 export class LinkEvents {
   readonly #name: string;
   readonly #now: () => number;
   readonly #rates = new Map<number, () => boolean>();
-  /** The calls that became events and have no reply yet, by message type. */
-  readonly #waiting = new Map<number, WaitingCall[]>();
+  /** The requests that became events and have no reply yet, by message type. */
+  readonly #waiting = new Map<number, WaitingRequest[]>();
   #count = 0;
 
   /** `name` is the prefix of the events' ids. `now` returns the time in milliseconds. */
@@ -61,10 +61,10 @@ export class LinkEvents {
     this.#now = now;
   }
 
-  /** Returns the event for a call, or undefined if its type is unknown or over the rate limit. */
-  onCall(message: WireMessage, isLost: boolean): LinkEvent | undefined {
+  /** Returns the event for a request, or undefined if its type is unknown or over the rate limit. */
+  onRequest(message: WireMessage, isLost: boolean): LinkEvent | undefined {
     const { type, term, index, entries } = message;
-    const details = CALLS.get(type);
+    const details = REQUESTS.get(type);
     if (details === undefined || !this.#isWithinRate(type)) return undefined;
 
     this.#count += 1;
@@ -77,24 +77,24 @@ export class LinkEvents {
       if (waiting.length > EVENT_RATE.burst) waiting.shift();
     }
 
-    return { details, id, payload: callPayload(message) };
+    return { details, id, payload: requestPayload(message) };
   }
 
   /**
-   * Returns the event for a reply, or undefined if it is over the rate limit. A reply to a call
+   * Returns the event for a reply, or undefined if it is over the rate limit. A reply to a request
    * that became an event is exempt from the limit.
    */
   onReply(message: WireMessage): LinkEvent | undefined {
-    const callType = CALL_OF_REPLY.get(message.type) ?? 0;
-    const waiting = entryOf(this.#waiting, callType, () => []);
-    const place = indexOfCall(waiting, message);
-    const call = waiting[place];
-    const settled = waiting.splice(0, call ? place + 1 : countCovered(waiting, message));
+    const requestType = REQUEST_OF_REPLY.get(message.type) ?? 0;
+    const waiting = entryOf(this.#waiting, requestType, () => []);
+    const place = indexOfRequest(waiting, message);
+    const request = waiting[place];
+    const settled = waiting.splice(0, request ? place + 1 : countCovered(waiting, message));
     if (settled.length === 0 && !this.#isWithinRate(message.type)) return undefined;
 
     return {
-      details: `${CALLS.get(call?.type ?? callType)}-reply`,
-      ...(call && { id: `${call.id}-reply` }),
+      details: `${REQUESTS.get(request?.type ?? requestType)}-reply`,
+      ...(request && { id: `${request.id}-reply` }),
       payload: replyPayload(message),
     };
   }
@@ -105,30 +105,31 @@ export class LinkEvents {
 }
 
 /**
- * Finds the call that a reply answers, or returns -1. A reply that accepts an append carries the
+ * Finds the request that a reply answers, or returns -1. A reply that accepts an append carries the
  * append's last index, and a refusal carries its previous index.
  */
-function indexOfCall(waiting: readonly WaitingCall[], reply: WireMessage): number {
+function indexOfRequest(waiting: readonly WaitingRequest[], reply: WireMessage): number {
   const { type, term, index, isRejected } = reply;
   if (type === MESSAGE.appendReply) {
     return waiting.findIndex(
-      (call) => call.term === term && (isRejected ? call.previous : call.last) === index,
+      (request) =>
+        request.term === term && (isRejected ? request.previous : request.last) === index,
     );
   }
-  // A refusal carries the voter's own term, which may differ from that of the call.
-  return waiting.findLastIndex((call) => isRejected || call.term === term);
+  // A refusal carries the voter's own term, which may differ from that of the request.
+  return waiting.findLastIndex((request) => isRejected || request.term === term);
 }
 
 /**
  * Counts the waiting appends that this reply confirms indirectly, by accepting a later append that
  * did not become an event.
  */
-function countCovered(waiting: readonly WaitingCall[], reply: WireMessage): number {
+function countCovered(waiting: readonly WaitingRequest[], reply: WireMessage): number {
   if (reply.type !== MESSAGE.appendReply || !isAccepted(reply)) return 0;
   return waiting.findLastIndex(({ term, last }) => term === reply.term && last < reply.index) + 1;
 }
 
-function callPayload(message: WireMessage): Record<string, unknown> {
+function requestPayload(message: WireMessage): Record<string, unknown> {
   const { type, term, index, logTerm, entries, commit } = message;
   if (type === MESSAGE.vote || type === MESSAGE.preVote) {
     return { term, lastLogIndex: index, lastLogTerm: logTerm };

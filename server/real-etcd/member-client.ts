@@ -32,7 +32,7 @@ export interface ClusterSurvey {
   readonly alarms: readonly string[] | undefined;
 }
 
-export interface CallFailure {
+export interface RpcFailure {
   /** etcd's own error, without the names of its packages. A timeout has none, as it says no cause. */
   readonly reason?: string;
   /**
@@ -87,9 +87,9 @@ export interface MemberClient {
   readonly survey: (id: string) => Promise<ClusterSurvey | undefined>;
   /** Reads keys from the member's local store, for display. Undefined if it doesn't answer. */
   readonly peek: (range: KeyRange) => Promise<StoredRange | undefined>;
-  readonly read: (key: string, isLocal: boolean) => Promise<Result<StoredRange, CallFailure>>;
-  readonly write: (write: GuardedWrite) => Promise<Result<StoredRange, CallFailure>>;
+  readonly read: (key: string, isLocal: boolean) => Promise<Result<StoredRange, RpcFailure>>;
+  readonly write: (write: GuardedWrite) => Promise<Result<StoredRange, RpcFailure>>;
   /** Asks this leader to hand over to the member with that id. */
-  readonly moveLeader: (id: string) => Promise<Result<unknown, CallFailure>>;
+  readonly moveLeader: (id: string) => Promise<Result<unknown, RpcFailure>>;
   readonly close: () => void;
 }

@@ -8,7 +8,7 @@ import { type ClientRequest, type RequestObstacle } from "../../src/viewer/core/
 import type { ClientStep } from "../demo/demo-script.ts";
 import { attemptIn } from "./entry-names.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
-import type { CallFailure, MemberClient, StoredRange } from "./member-client.ts";
+import type { RpcFailure, MemberClient, StoredRange } from "./member-client.ts";
 import { type Member, TICK_MS } from "./member.ts";
 import { findNewestValue, readOutcome } from "./read-outcome.ts";
 import { sendWrite } from "./send-write.ts";
@@ -16,23 +16,23 @@ import type { WriteAttempt } from "./serial-numbers.ts";
 import type { WireEntry } from "./wire-decoder.ts";
 import { WriteOutcome } from "./write-outcome.ts";
 
-interface Call {
+interface Rpc {
   readonly member: Member;
   /** The request and its answer. A write's outcome may still change, so `write` tracks that. */
   request: ClientRequest;
   readonly write?: WriteOutcome;
 }
 
-type CallResult = Result<StoredRange, CallFailure>;
+type RpcResult = Result<StoredRange, RpcFailure>;
 type FindObstacle = (member: Member, kind: ClientRequest["kind"]) => RequestObstacle | undefined;
 
-const DOWN: CallFailure = { kind: "refused" };
+const DOWN: RpcFailure = { kind: "refused" };
 
 export class StageClient {
   readonly #cluster: EtcdCluster;
   readonly #obstacleAt: FindObstacle;
   readonly #ticking = setInterval(() => this.#tick(), TICK_MS).unref();
-  #calls: readonly Call[] = [];
+  #rpcs: readonly Rpc[] = [];
   #nextId = 1;
 
   constructor(cluster: EtcdCluster, obstacleAt: FindObstacle) {
@@ -49,7 +49,7 @@ export class StageClient {
       const { key, value } = step;
       void this.#write(member, { id, first: id, serial: id, key, value }, isByUser);
     } else if (step.type === "retry") {
-      const before = this.#calls.find(({ request }) => request.id === step.request);
+      const before = this.#rpcs.find(({ request }) => request.id === step.request);
       if (before?.write === undefined) return;
       const { attempt } = before.write;
       before.request = { ...before.request, serial: attempt.serial };
@@ -82,39 +82,36 @@ export class StageClient {
       ...(!isByUser && { background: true }),
     };
 
-    const call = this.#list({ member, request, write });
-    const result = await this.#send(call, (client) => sendWrite(client, attempt));
+    const rpc = this.#list({ member, request, write });
+    const result = await this.#send(rpc, (client) => sendWrite(client, attempt));
     if (result.ok) write.onReceipts(result.value.pairs);
     this.#publish();
   }
 
   async #read(member: Member, id: number, kind: "read" | "local-read", key: string): Promise<void> {
-    const call = this.#list({ member, request: { id, kind, key } });
+    const rpc = this.#list({ member, request: { id, kind, key } });
     const newest = await findNewestValue(this.#cluster);
-    const result = await this.#send(call, (client) => client.read(key, kind === "local-read"));
+    const result = await this.#send(rpc, (client) => client.read(key, kind === "local-read"));
     if (result.ok) {
       const [pair] = result.value.pairs;
       const outcome = readOutcome(kind, result.value, newest);
-      call.request = { ...call.request, ...(pair && { value: pair.value }), ...outcome };
+      rpc.request = { ...rpc.request, ...(pair && { value: pair.value }), ...outcome };
     }
     this.#publish();
   }
 
   /** Sends the request, and stores the answer in `call.request`. */
-  async #send(
-    call: Call,
-    send: (client: MemberClient) => Promise<CallResult>,
-  ): Promise<CallResult> {
-    const { member, request } = call;
+  async #send(rpc: Rpc, send: (client: MemberClient) => Promise<RpcResult>): Promise<RpcResult> {
+    const { member, request } = rpc;
     const atFirst = this.#obstacleAt(member, request.kind);
     const result = member.client && !member.isDown ? await send(member.client) : fail(DOWN);
     if (result.ok) {
-      call.request = { ...request, answer: "ok" };
+      rpc.request = { ...request, answer: "ok" };
     } else {
       const { kind, reason } = result.error;
       const hadNoEffect = kind === "refused" || (kind === "error" && request.kind !== "write");
       const obstacle = atFirst ?? this.#obstacleAt(member, request.kind);
-      call.request = {
+      rpc.request = {
         ...request,
         answer: hadNoEffect ? "refused" : "none",
         ...(reason ? { error: reason } : obstacle && { obstacle }),
@@ -124,12 +121,12 @@ export class StageClient {
     return result;
   }
 
-  #list(call: Call): Call {
-    const own = [...this.#calls.filter(({ member }) => member === call.member), call];
+  #list(rpc: Rpc): Rpc {
+    const own = [...this.#rpcs.filter(({ member }) => member === rpc.member), rpc];
     const kept = keptRequests(own);
-    this.#calls = [...this.#calls.filter(({ member }) => member !== call.member), ...kept];
+    this.#rpcs = [...this.#rpcs.filter(({ member }) => member !== rpc.member), ...kept];
     this.#publish();
-    return call;
+    return rpc;
   }
 
   /**
@@ -138,7 +135,7 @@ export class StageClient {
    */
   #findEntries(entries: readonly WireEntry[]): void {
     if (
-      !this.#calls.some(
+      !this.#rpcs.some(
         ({ write, request }) => write && !write.entry && request.answer !== "refused",
       )
     ) {
@@ -148,13 +145,13 @@ export class StageClient {
     for (const entry of entries) {
       const id = attemptIn(entry);
       if (id === undefined) continue;
-      const write = this.#calls.find(({ request }) => request.id === id)?.write;
+      const write = this.#rpcs.find(({ request }) => request.id === id)?.write;
       if (write) write.entry ??= { index: entry.index, term: entry.term };
     }
   }
 
   #tick(): void {
-    for (const { write, request } of this.#calls) {
+    for (const { write, request } of this.#rpcs) {
       if (request.answer === "none") void write?.searchForReceipt();
     }
     this.#publish();
@@ -162,8 +159,8 @@ export class StageClient {
 
   #publish(): void {
     for (const member of this.#cluster.members) {
-      const requests = this.#calls
-        .filter((call) => call.member === member)
+      const requests = this.#rpcs
+        .filter((rpc) => rpc.member === member)
         .map(({ request, write }) => ({ ...request, ...write?.workOutFacts(request.answer) }));
       if (JSON.stringify(requests) !== JSON.stringify(member.requests)) {
         this.#cluster.setRequests(member, requests);

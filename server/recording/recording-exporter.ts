@@ -98,11 +98,11 @@ const CHECK_EVERY_MS = 50;
 const DRAIN_TIMEOUT_MS = 30_000;
 
 /** Waits, at most `DRAIN_TIMEOUT_MS`, for viewers that still read the recording's lines. */
-function whenIdle(lines: RawLineFeed, clock: ProcessClock, call: () => void): void {
+function whenIdle(lines: RawLineFeed, clock: ProcessClock, callback: () => void): void {
   const until = clock.now() + DRAIN_TIMEOUT_MS;
   const check = (): void => {
     if (lines.isIdle() || clock.now() > until) {
-      call();
+      callback();
     } else {
       clock.after(CHECK_EVERY_MS, check);
     }

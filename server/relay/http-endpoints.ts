@@ -88,7 +88,7 @@ function stream({ hub }: RelayState, request: IncomingMessage, response: ServerR
         // Force the connection closed, in case the reader has stopped reading.
         setTimeout(() => response.destroy(), CLOSE_MS).unref();
       },
-      onDrain: (call) => void response.on("drain", call),
+      onDrain: (callback) => void response.on("drain", callback),
     },
     SSE_FORMAT,
     requestedPosition(request),

@@ -109,6 +109,6 @@ function viewerOf(socket: WebSocket, { socket: stream }: IncomingMessage): Relay
     },
     close: (code, reason) => socket.close(code, reason),
     // `ws` writes to this socket directly, so "drain" means that nothing waits any more.
-    onDrain: (call) => void stream.on("drain", call),
+    onDrain: (callback) => void stream.on("drain", callback),
   };
 }

@@ -230,7 +230,7 @@ export interface RelayViewer {
   send(bytes: Buffer): void;
   close(code: number, reason: string): void;
   /** Calls back whenever a full socket is empty again. */
-  onDrain(call: () => void): void;
+  onDrain(callback: () => void): void;
 }
 
 export interface ViewerLimits {

@@ -3,13 +3,13 @@ export interface ProcessClock {
   /** A monotonic time in milliseconds. */
   now(): number;
   /** Calls once, after at least that many milliseconds. Returns a function that cancels it. */
-  after(milliseconds: number, call: () => void): () => void;
+  after(milliseconds: number, callback: () => void): () => void;
 }
 
 export const systemClock: ProcessClock = {
   now: () => performance.now(),
-  after(milliseconds, call) {
-    const timer = setTimeout(call, milliseconds);
+  after(milliseconds, callback) {
+    const timer = setTimeout(callback, milliseconds);
     return () => clearTimeout(timer);
   },
 };

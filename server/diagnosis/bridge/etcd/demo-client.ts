@@ -1,6 +1,6 @@
 /** The client for a member of the cluster that `demo --etcd` has started itself. */
 import { type Result, displayText, fail, ok } from "../../../../src/viewer/core/base/index.ts";
-import type { CallFailure, MemberClient, StoredRange } from "../../../real-etcd/member-client.ts";
+import type { RpcFailure, MemberClient, StoredRange } from "../../../real-etcd/member-client.ts";
 import { MAX_TEXT_LENGTH } from "../client/failure.ts";
 import { type GrpcClient, type GrpcReply, createGrpcClient } from "../client/grpc-client.ts";
 import { REQUEST_TIMEOUT_MS, createHttpClient } from "../client/http-client.ts";
@@ -21,7 +21,7 @@ const SERVICES = {
 } as const;
 
 type Method = keyof typeof SERVICES;
-type Answer = Result<unknown, CallFailure>;
+type Answer = Result<unknown, RpcFailure>;
 
 /** gRPC's statuses for a request that is invalid, not permitted or over a limit. */
 const REFUSALS: ReadonlySet<number> = new Set([3, 5, 7, 8, 9, 11, 16]);
@@ -39,7 +39,7 @@ export function createDemoClient(url: string): MemberClient {
   const calling = new Set<GrpcClient>();
 
   /** Each call has its own connection: it may wait for long, and must never be sent twice. */
-  const call = async (method: Method, request: object): Promise<Answer> => {
+  const ask = async (method: Method, request: object): Promise<Answer> => {
     const rpc = createGrpcClient(url);
     calling.add(rpc);
     const answer = await callOver(rpc, method, request);
@@ -69,14 +69,14 @@ export function createDemoClient(url: string): MemberClient {
       return answer.ok ? readRange(answer.value) : undefined;
     },
     async read(key, isLocal) {
-      const answer = await call("Range", rangeRequest({ key }, isLocal));
+      const answer = await ask("Range", rangeRequest({ key }, isLocal));
       return answer.ok ? understood(readRange(answer.value)) : answer;
     },
     async write(write) {
-      const answer = await call("Txn", transactionRequest(write));
+      const answer = await ask("Txn", transactionRequest(write));
       return answer.ok ? understood(readTransaction(answer.value)) : answer;
     },
-    moveLeader: (id) => call("MoveLeader", { targetID: BigInt(`0x${id}`).toString() }),
+    moveLeader: (id) => ask("MoveLeader", { targetID: BigInt(`0x${id}`).toString() }),
     close() {
       for (const client of [polling, watching, ...calling]) client.close();
     },
@@ -95,7 +95,7 @@ async function callOver(rpc: GrpcClient, method: Method, request: object): Promi
     : fail(failureOf(reply));
 }
 
-function failureOf(reply: GrpcReply): CallFailure {
+function failureOf(reply: GrpcReply): RpcFailure {
   const { kind, isFromEtcd } = grpcRefusal(reply);
   if (isFromEtcd !== true && OF_LIBRARY.has(reply.status)) {
     return { kind: kind === "timeout" || kind === "refused" ? kind : "unknown" };
@@ -107,6 +107,6 @@ function failureOf(reply: GrpcReply): CallFailure {
   return { kind: isRefused ? "refused" : "error", reason: why.replace(PACKAGE_NAMES, "") };
 }
 
-function understood(range: StoredRange | undefined): Result<StoredRange, CallFailure> {
+function understood(range: StoredRange | undefined): Result<StoredRange, RpcFailure> {
   return range ? ok(range) : fail({ kind: "unknown" });
 }

@@ -8,7 +8,7 @@ import type {
   OnViolation,
 } from "../../../workbench/core/history/detect/violation.ts";
 import { ApplyRules } from "./safety/apply-rules.ts";
-import { type Call, Calls, type Sent, isLost } from "./evidence/calls.ts";
+import { type Rpc, Rpcs, type Sent, isLost } from "./evidence/rpcs.ts";
 import { ContactRules } from "./progress/contact-rules.ts";
 import { ElectionRules } from "./progress/election-rules.ts";
 import { type NodeInstances, unproved } from "./evidence/node-instances.ts";
@@ -51,7 +51,7 @@ export class ClusterRules {
    * Requests that are withheld from `#proved` until they are answered, and whether each was late.
    */
   readonly #doubtful = new WeakMap<Sent, boolean>();
-  readonly #calls: Calls;
+  readonly #rpcs: Rpcs;
   readonly #majorities: MajorityRules;
   readonly #messages: MessageRules;
   readonly #promises: PromiseRules;
@@ -70,7 +70,7 @@ export class ClusterRules {
     conventions: Conventions,
     isInOrder: boolean,
   ) {
-    this.#calls = new Calls(conventions);
+    this.#rpcs = new Rpcs(conventions);
     this.test = new RunningTest(from, this.nodes);
     this.#instances = instances;
     this.#majorities = new MajorityRules(sure, this.nodes);
@@ -137,8 +137,8 @@ export class ClusterRules {
         this.#instances.writerOf(mark.node, mark.index, proof),
       );
     } else if (mark.type === "received") {
-      const call = this.#calls.onReceipt(mark.node, mark.call, mark.isReceived);
-      if (call !== undefined) this.#onArrival({ ...call.reply, at: proof.at }, call);
+      const rpc = this.#rpcs.onReceipt(mark.node, mark.call, mark.isReceived);
+      if (rpc !== undefined) this.#onArrival({ ...rpc.reply, at: proof.at }, rpc);
     }
   }
 
@@ -171,19 +171,19 @@ export class ClusterRules {
     this.nodes.add(message.source).add(message.target);
     this.#timers.onEvent(sent);
     this.#contacts.onSent(sent);
-    const call = isReply(message.details) ? this.#onReply(sent) : this.#onRequest(sent);
-    if (sent.isUnreceived !== true) this.#onArrival(sent, call);
+    const rpc = isReply(message.details) ? this.#onReply(sent) : this.#onRequest(sent);
+    if (sent.isUnreceived !== true) this.#onArrival(sent, rpc);
   }
 
   /**
    * Runs the rules that expect a reaction. A reply gets here only once its caller has received it.
    */
-  #onArrival(sent: Sent, call: Call | undefined): void {
+  #onArrival(sent: Sent, rpc: Rpc | undefined): void {
     const { message, fields } = sent;
     if (fields.term !== undefined) this.#contacts.onEvent(message, fields.term, sent);
     this.#progress.onEvent(sent);
-    if (call !== undefined && !isLost(message) && !this.test.isOver) {
-      this.#replication.onArrival(call);
+    if (rpc !== undefined && !isLost(message) && !this.test.isOver) {
+      this.#replication.onArrival(rpc);
     }
   }
 
@@ -196,7 +196,7 @@ export class ClusterRules {
 
     const isLate = this.#messages.isLate(sent);
     const isDoubtful = this.#instances?.isDoubtfulRequest(sent) === true;
-    this.#calls.onRequest(sent);
+    this.#rpcs.onRequest(sent);
     this.#majorities.onRequest(sent, term);
     this.#messages.onAnyRequest(sent);
     if (isDoubtful) this.#doubtful.set(sent, isLate);
@@ -210,33 +210,33 @@ export class ClusterRules {
     if (!this.test.isOver) this.#replication.onLeaderMessage(sent, term, isLate);
   }
 
-  #onReply(reply: Sent): Call | undefined {
+  #onReply(reply: Sent): Rpc | undefined {
     if (!this.test.isOver) this.test.onReply(reply);
-    const call = this.#calls.onReply(reply);
-    if (call !== undefined) {
-      const { request } = call;
+    const rpc = this.#rpcs.onReply(reply);
+    if (rpc !== undefined) {
+      const { request } = rpc;
       const isLate = this.#doubtful.get(request);
-      if (isLate !== undefined && call.provesArrival) {
+      if (isLate !== undefined && rpc.provesArrival) {
         this.#proved.onRequest(request, isLate);
         this.#messages.onRequest(request);
       }
 
-      this.#messages.onCall(call);
-      this.#promises.onCall(call, this.#messages.isLate(reply));
+      this.#messages.onRpc(rpc);
+      this.#promises.onRpc(rpc, this.#messages.isLate(reply));
 
       if (LEADER_KINDS.has(request.message.details) && !this.test.isOver) {
-        this.#replication.onCall(call);
+        this.#replication.onRpc(rpc);
       }
     }
 
-    if (reply.message.details === "request-vote-reply") this.#onVote(reply, call);
-    return call;
+    if (reply.message.details === "request-vote-reply") this.#onVote(reply, rpc);
+    return rpc;
   }
 
-  #onVote(reply: Sent, call: Call | undefined): void {
-    const term = this.#calls.termOfVote(reply, call);
+  #onVote(reply: Sent, rpc: Rpc | undefined): void {
+    const term = this.#rpcs.termOfVote(reply, rpc);
     const { isGranted, term: said } = reply.fields;
-    this.#majorities.onReply(reply, call);
+    this.#majorities.onReply(reply, rpc);
     if (isGranted === undefined) return;
 
     if (term !== undefined) {

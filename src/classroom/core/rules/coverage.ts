@@ -3,7 +3,7 @@ import type { Conventions } from "../conventions/index.ts";
 import { LEADER_KINDS, type TestMark, isKnownKind } from "../printed/index.ts";
 import { type NodeReport, isReply, requestKindOf } from "../../../viewer/core/protocol/index.ts";
 import type { RuleKind } from "../../../workbench/core/history/detect/violation.ts";
-import type { Sent } from "./evidence/calls.ts";
+import type { Sent } from "./evidence/rpcs.ts";
 import { whyUnsettled } from "./unsettled.ts";
 
 export interface CheckedRule {

@@ -21,7 +21,7 @@ const LOAD_LIMIT_MS = 6_000;
 
 export class SocketLoad {
   readonly #now: () => number;
-  readonly #afterTurn: (call: () => void) => void;
+  readonly #afterTurn: (callback: () => void) => void;
   /** The characters since the last measured turn. */
   #length = 0;
   #isMeasuring = false;
@@ -33,7 +33,7 @@ export class SocketLoad {
   #fullAt = 0;
 
   /** `afterTurn` calls back once the tasks that are waiting have run. */
-  constructor(now: () => number, afterTurn: (call: () => void) => void) {
+  constructor(now: () => number, afterTurn: (callback: () => void) => void) {
     this.#now = now;
     this.#afterTurn = afterTurn;
   }

@@ -75,11 +75,11 @@ export function findOverload(): TimeSpan | undefined {
 }
 
 /** Unlike a timer, a message is neither held back for 4 ms nor throttled in a hidden tab. */
-function afterTurn(call: () => void): void {
+function afterTurn(callback: () => void): void {
   const { port1, port2 } = new MessageChannel();
   port1.addEventListener("message", () => {
     port1.close();
-    call();
+    callback();
   });
   port1.start();
   port2.postMessage(TURN_END);

@@ -34,8 +34,8 @@ export function kindOfDetails(details: unknown): string {
 export function withoutMembers(kind: string, members: readonly string[]): string {
   if (!members.some((member) => kind.includes(` ${member}`))) return kind;
 
-  const call = requestKindOf(kind);
-  const [first = "", ...words] = call.split(" ");
+  const request = requestKindOf(kind);
+  const [first = "", ...words] = request.split(" ");
 
   const isName = (word: string): boolean => members.includes(word) && !NUMBER_OR_ROLE.test(word);
   const mayBeNoun = (word: string): boolean => word !== "" && !isName(word) && !isPreposition(word);
@@ -49,7 +49,7 @@ export function withoutMembers(kind: string, members: readonly string[]): string
     const leadsToMember = isMemberAt(index + 1) && isPreposition(word);
     return !isMemberAt(index) && !leadsToMember;
   });
-  return [first, ...others].join(" ") + kind.slice(call.length);
+  return [first, ...others].join(" ") + kind.slice(request.length);
 }
 
 const NUMBER_OR_ROLE = /^(?:\d*|leader|candidate|follower|learner|voter|client)$/i;
@@ -177,8 +177,8 @@ function nameIn(text: string): string | undefined {
   const reply = splitReply(text);
   if (reply === undefined) return withOwnWords(name, text);
   // Name the call as if it had the reply's values: `log append 7` and its reply are both `log`.
-  const call = leadingName(reply.call) ?? name;
-  return `${shapeOf(reply.rest) === reply.rest ? withOwnWords(call, reply.call) : call}-reply`;
+  const request = leadingName(reply.call) ?? name;
+  return `${shapeOf(reply.rest) === reply.rest ? withOwnWords(request, reply.call) : request}-reply`;
 }
 
 /**

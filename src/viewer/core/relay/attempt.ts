@@ -55,7 +55,7 @@ export interface SocketEvents<Opening, End> {
 /** All that differs between the page and the commands. Functions that wait return their `Stop`. */
 export interface AttemptOwner<Opening, End> {
   open(form: UrlForm, events: SocketEvents<Opening, End>): Stop;
-  after(milliseconds: number, call: () => void): Stop;
+  after(milliseconds: number, callback: () => void): Stop;
   /** After this silence, a plain socket is opened beside the one with the query. */
   readonly secondSocketMs?: number;
   /** Whether a socket that brought no message may have been refused for its query. */

@@ -34,18 +34,18 @@ export function requestNotes({ at, before, after }: ClusterChange): readonly Req
 }
 
 function stepsBetween(known: ClientRequest | undefined, request: ClientRequest): readonly Step[] {
-  const { answer, outcome: _, ...call } = request;
+  const { answer, outcome: _, ...unanswered } = request;
   const asked = askedText(request);
   const steps: Step[] = [];
 
   // A script's writes would push all else out of view, so only their failures are noted.
   if (known === undefined && !request.background) {
-    steps.push({ request: call, text: `client: ${asked}`, tone: "plain" });
+    steps.push({ request: unanswered, text: `client: ${asked}`, tone: "plain" });
   }
 
   if (answer && answer !== known?.answer && !(request.background && answer === "ok")) {
     const { text, tone } = toldText(request);
-    steps.push({ request: { ...call, answer }, text: `client: ${asked} → ${text}`, tone });
+    steps.push({ request: { ...unanswered, answer }, text: `client: ${asked} → ${text}`, tone });
   }
 
   const fate = untoldFate(request);

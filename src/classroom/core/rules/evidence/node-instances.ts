@@ -7,7 +7,7 @@ import type { Instant } from "../../../../viewer/core/base/index.ts";
 import type { TestMark } from "../../printed/index.ts";
 import type { NodeReport } from "../../../../viewer/core/protocol/index.ts";
 import type { MessageEvidence } from "../../../../workbench/core/history/detect/violation.ts";
-import type { Sent } from "./calls.ts";
+import type { Sent } from "./rpcs.ts";
 
 /** What is known about the instance that printed an "applied" line. */
 export interface Writer {

@@ -5,7 +5,7 @@ import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../workbench/core/history/detect/violation.ts";
-import { type Sent, isLost } from "../evidence/calls.ts";
+import { type Sent, isLost } from "../evidence/rpcs.ts";
 
 /**
  * A leader counts as silent after `SILENCE_FACTOR` times its longest earlier interval, provided that

@@ -4,7 +4,7 @@
  * reported.
  */
 import { type Instant, since } from "../../../../viewer/core/base/index.ts";
-import { type Sent, hasArrived, isLost } from "../evidence/calls.ts";
+import { type Sent, hasArrived, isLost } from "../evidence/rpcs.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 import type {
   MessageEvidence,

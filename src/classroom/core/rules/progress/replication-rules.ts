@@ -5,7 +5,7 @@ import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../workbench/core/history/detect/violation.ts";
-import { type Call, type Sent } from "../evidence/calls.ts";
+import { type Rpc, type Sent } from "../evidence/rpcs.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 
 /** A summary of the messages between a leader and one follower. */
@@ -19,7 +19,7 @@ export interface FollowerExchange {
   /** How many replies have told the leader that the follower has the entry that is `due`. */
   confirmed?: { readonly index: number; count: number };
   /** The calls that the follower has refused since it last accepted one. */
-  refused?: { readonly first: Call; last: Call; count: number };
+  refused?: { readonly first: Rpc; last: Rpc; count: number };
   /** The last request that the follower accepted. */
   accepted?: Sent;
   /** How many requests carried only entries that the follower had already acknowledged. */
@@ -115,8 +115,8 @@ export class ReplicationRules {
     this.#checkStuck(leadership, sent);
   }
 
-  onCall(call: Call): void {
-    const { request, reply, isCertain } = call;
+  onRpc(rpc: Rpc): void {
+    const { request, reply, isCertain } = rpc;
     const { term = 0 } = request.fields;
     const leadership = this.leaderships.get(term);
     const follower = leadership?.followers.get(reply.message.source);
@@ -124,8 +124,8 @@ export class ReplicationRules {
     if ((reply.fields.term ?? 0) > term) return;
 
     if (reply.fields.isSuccess === false) {
-      follower.refused ??= { first: call, last: call, count: 0 };
-      follower.refused.last = call;
+      follower.refused ??= { first: rpc, last: rpc, count: 0 };
+      follower.refused.last = rpc;
       follower.refused.count += 1;
       return;
     }
@@ -140,7 +140,7 @@ export class ReplicationRules {
   }
 
   /** Records a reply that has reached the leader, and notes whether a commit is now due. */
-  onArrival({ request, reply, isCertain }: Call): void {
+  onArrival({ request, reply, isCertain }: Rpc): void {
     const { term = 0 } = request.fields;
     const leadership = this.leaderships.get(term);
     const follower = leadership?.followers.get(reply.message.source);

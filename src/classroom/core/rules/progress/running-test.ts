@@ -2,7 +2,7 @@
 import { type Instant, since, entryOf } from "../../../../viewer/core/base/index.ts";
 import { type TestMark, isKnownKind } from "../../printed/index.ts";
 import { requestKindOf } from "../../../../viewer/core/protocol/index.ts";
-import { type Sent, isLost } from "../evidence/calls.ts";
+import { type Sent, isLost } from "../evidence/rpcs.ts";
 
 export interface TestResult {
   /** The test's name. Empty if the recording doesn't give one. */

@@ -12,7 +12,7 @@ import { type Stall, lastElections, whyElectionsFail } from "./stalled-elections
 import type { TermRecords } from "../safety/term-record.ts";
 import type { RunningTest } from "./running-test.ts";
 import { isReply } from "../../../../viewer/core/protocol/index.ts";
-import type { Sent } from "../evidence/calls.ts";
+import type { Sent } from "../evidence/rpcs.ts";
 
 export interface EndOfTest {
   readonly test: RunningTest;

@@ -2,7 +2,7 @@
 import { countOf, listOf } from "../../../../viewer/core/base/index.ts";
 import { isBehind } from "../../../../viewer/core/protocol/index.ts";
 import type { MessageEvidence } from "../../../../workbench/core/history/detect/violation.ts";
-import { type Sent, hasArrived } from "../evidence/calls.ts";
+import { type Sent, hasArrived } from "../evidence/rpcs.ts";
 import type { TermRecord, TermRecords } from "../safety/term-record.ts";
 import { logPositionText } from "../safety/vote-rules.ts";
 

@@ -4,7 +4,7 @@
  */
 import { since } from "../../../../viewer/core/base/index.ts";
 import type { NodeReport } from "../../../../viewer/core/protocol/index.ts";
-import type { Sent } from "../evidence/calls.ts";
+import type { Sent } from "../evidence/rpcs.ts";
 import type {
   MessageEvidence,
   OnViolation,

@@ -8,7 +8,7 @@ import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../workbench/core/history/detect/violation.ts";
-import { type Call, type Sent, isLost } from "../evidence/calls.ts";
+import { type Rpc, type Sent, isLost } from "../evidence/rpcs.ts";
 
 /** What became of a candidate's requests to one node. */
 interface Ballot {
@@ -71,13 +71,13 @@ export class MajorityRules {
     }
   }
 
-  onReply(reply: Sent, call: Call | undefined): void {
+  onReply(reply: Sent, rpc: Rpc | undefined): void {
     const { source, target } = reply.message;
     const campaign = this.#campaigns.get(target);
     if (campaign === undefined || source === target) return;
 
     const ballot = ballotOf(campaign, source);
-    const asked = call?.isCertain === true ? call.request.fields.term : undefined;
+    const asked = rpc?.isCertain === true ? rpc.request.fields.term : undefined;
     if (reply.fields.isGranted !== false) {
       const isOfOtherTerm = (asked ?? campaign.term) !== campaign.term;
       ballot.mayBeGranted ||= reply.fields.call === undefined || !isOfOtherTerm;

@@ -2,7 +2,7 @@
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
 import type { OnViolation } from "../../../../workbench/core/history/detect/violation.ts";
-import type { Call, Sent } from "../evidence/calls.ts";
+import type { Rpc, Sent } from "../evidence/rpcs.ts";
 
 /** Describes how a message contradicts itself, if it does. The text continues "S1 sent …". */
 export function contradictionIn({ message, fields }: Sent): string | undefined {
@@ -30,9 +30,9 @@ export class MessageRules {
   /** Each node's first message in its newest term. */
   readonly #newest = new Map<string, Sent>();
   /** Consecutive replies with an older term than their likely requests, by kind and node. */
-  readonly #oldReplies = new Map<string, readonly Call[]>();
-  /** The last call that each node has answered. */
-  readonly #answered = new Map<string, Call>();
+  readonly #oldReplies = new Map<string, readonly Rpc[]>();
+  /** The last RPC that each node has answered. */
+  readonly #answered = new Map<string, Rpc>();
 
   constructor(report: OnViolation, conventions: Conventions) {
     this.#conventions = conventions;
@@ -71,8 +71,8 @@ export class MessageRules {
     this.#onTerm(sent);
   }
 
-  onCall(call: Call): void {
-    const { request, reply } = call;
+  onRpc(rpc: Rpc): void {
+    const { request, reply } = rpc;
     const { source: node, target: caller } = reply.message;
     const asked = request.fields.term;
     const term = reply.fields.term;
@@ -82,13 +82,13 @@ export class MessageRules {
     if (asked === undefined) return;
 
     // If replies carry outdated terms, only the next reply shows whether the node adopted a term.
-    const due = this.#conventions.hasLaggingTerms ? this.#answered.get(node) : call;
-    this.#answered.set(node, call);
+    const due = this.#conventions.hasLaggingTerms ? this.#answered.get(node) : rpc;
+    this.#answered.set(node, rpc);
 
     if (
       term !== undefined &&
       due?.reply.fields.term !== undefined &&
-      (due === call || due.reply.at < request.at)
+      (due === rpc || due.reply.at < request.at)
     ) {
       this.#checkReplyTerm(
         due,
@@ -112,16 +112,16 @@ export class MessageRules {
     });
   }
 
-  #checkReplyTerm(call: Call, isOld: boolean): void {
-    const { source: node, details } = call.reply.message;
+  #checkReplyTerm(rpc: Rpc, isOld: boolean): void {
+    const { source: node, details } = rpc.reply.message;
     const key = `${details} ${node}`;
-    const calls = isOld ? [...(this.#oldReplies.get(key) ?? []), call].slice(-OLD_REPLIES) : [];
-    this.#oldReplies.set(key, calls);
-    const [first] = calls;
+    const rpcs = isOld ? [...(this.#oldReplies.get(key) ?? []), rpc].slice(-OLD_REPLIES) : [];
+    this.#oldReplies.set(key, rpcs);
+    const [first] = rpcs;
     if (first === undefined) return;
 
     const { request, reply } = first;
-    if (reply.fields.call === undefined && calls.length < OLD_REPLIES) return;
+    if (reply.fields.call === undefined && rpcs.length < OLD_REPLIES) return;
 
     this.#report("old-term-reply", [node], [request, reply], (name) => {
       const asked = `a request of term ${request.fields.term}`;

@@ -1,12 +1,12 @@
 /**
  * Checks that a node keeps the entries that it has sent or acknowledged, until a leader overwrites
- * them. That needs every message, so it is checked only if calls have numbers.
+ * them. That needs every message, so it is checked only if RPCs have numbers.
  */
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
 import { type LogPosition, isBehind } from "../../../../viewer/core/protocol/index.ts";
 import type { OnViolation } from "../../../../workbench/core/history/detect/violation.ts";
-import { type Call, type Sent, isLost } from "../evidence/calls.ts";
+import { type Rpc, type Sent, isLost } from "../evidence/rpcs.ts";
 import { isOtherInstance } from "./message-rules.ts";
 import type { TermRecords } from "./term-record.ts";
 import { logPositionText } from "./vote-rules.ts";
@@ -70,7 +70,7 @@ export class PromiseRules {
   /**
    * Checks a request with its reply. `isLate` means that the replier is already in a newer term.
    */
-  onCall({ request, reply }: Call, isLate: boolean): void {
+  onRpc({ request, reply }: Rpc, isLate: boolean): void {
     const { source: node, target: caller } = reply.message;
     const { term, lastLog, entries, prevLog } = request.fields;
     const { call, isGranted, term: replyTerm = 0 } = reply.fields;

@@ -15,7 +15,7 @@ import type {
   MessageEvidence,
   OnViolation,
 } from "../../../../workbench/core/history/detect/violation.ts";
-import type { Sent } from "../evidence/calls.ts";
+import type { Sent } from "../evidence/rpcs.ts";
 import { CommitRules } from "./commit-rules.ts";
 import { LogRules } from "./log-rules.ts";
 import type { MajorityRules } from "./majority-rules.ts";

@@ -2,9 +2,8 @@
  * Decides from the counters whether a follower answers its leader. A kind of message is a reply if
  * its name says so, or else if it comes whenever one is expected, which clients' requests don't.
  *
- * A *call* is a message from the leader to the follower. A *round* is a time in which the followers
- * send the same kind of message. Exporters report different parts of the traffic, so there are
- * six tests, and the worst result counts:
+ * A *round* is a time in which the followers send the same kind of message. Exporters report
+ * different parts of the traffic, so there are six tests, and the worst result counts:
  * - `silenceAtCalls`: the leader's heartbeats to c used to get replies, and now get none.
  * - `silenceAtFirstCalls`: b has replied to each of the first few heartbeats, and c to none.
  * - `silenceAtRounds`: b and c used to reply together, and now only b does.

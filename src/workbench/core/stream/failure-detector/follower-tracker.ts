@@ -2,7 +2,7 @@
  * Tracks the followers of one leader: it sorts calls and messages by follower and kind. This runs
  * for nearly every event, so it only updates counters, and leaves the reasoning to `statusOf`.
  *
- * A *call* goes from the leader to a follower, and a *message* the other way. We don't know in
+ * A *message* here is one from a follower to the leader. We don't know in
  * advance which messages are replies. So a `heartbeat` to b makes each of b's series, say `ack` and
  * `write`, expect a reply, and the counters show in time that only `ack` follows the heartbeats.
  */

@@ -2,7 +2,7 @@
  * One follower's messages of one kind, such as b's `ack`s to its leader. The name may not say
  * whether they are replies, so two kinds of evidence are counted, which `follower-status.ts`
  * judges:
- * - `calls`: does an `ack` follow each of the leader's messages (*calls*) of some kind?
+ * - `calls`: does an `ack` follow each of the leader's calls of some kind?
  * - `rounds`: does b send an `ack` whenever the other followers do?
  */
 import {

@@ -7,8 +7,8 @@
  * still reaches the leader. `interpret` then inserts a `nodechange` that shows c as a follower. If
  * the replies stop for 5 s, it inserts another, which restores the reported state.
  *
- * A *call* is a leader's heartbeat, append or snapshot request. Only the protocol's kinds are
- * recognised here, in any spelling; `FailureDetector` also learns other names.
+ * Only the protocol's kinds of call are recognised here, in any spelling; `FailureDetector` also
+ * learns other names.
  */
 import { type Instant, START } from "../../../../viewer/core/base/index.ts";
 import {

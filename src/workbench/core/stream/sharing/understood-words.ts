@@ -71,14 +71,15 @@ export class UnderstoodWords {
   }
 
   #isUnderstood(chunk: string, mayBeNumber: boolean): boolean {
-    const call = chunk.replace(/-reply$/, "");
-    if (this.#isMember(chunk) || this.#isMember(call) || chunk === this.#nameChunks[0]) return true;
-    if (SMALL_NUMBER.test(call)) return mayBeNumber;
+    const request = chunk.replace(/-reply$/, "");
+    if (this.#isMember(chunk) || this.#isMember(request) || chunk === this.#nameChunks[0])
+      return true;
+    if (SMALL_NUMBER.test(request)) return mayBeNumber;
 
-    const words = call.match(WORD);
+    const words = request.match(WORD);
     // A letter or a sign alone, such as `x` or `->`, says next to nothing.
-    if (words === null || /^[a-z]$/i.test(call)) return call.length <= 2;
-    if (call.startsWith("/")) return false;
+    if (words === null || /^[a-z]$/i.test(request)) return request.length <= 2;
+    if (request.startsWith("/")) return false;
 
     const last = words.length - 1;
     return words.every(

@@ -50,7 +50,7 @@ const GRAIN = 1 / 12;
  * heartbeats are just not reported.
  */
 const LONGEST_OVERDUE_MS = 30_000;
-const TIMER_CALLS = new Set(["heartbeat", "append-entries", "install-snapshot", "request-vote"]);
+const TIMER_REQUESTS = new Set(["heartbeat", "append-entries", "install-snapshot", "request-vote"]);
 const KINDS_LIMIT = { count: 1_000, length: 100 };
 const GAPS_LIMIT = 16_384;
 
@@ -204,7 +204,7 @@ export class ElectionTimers implements ShownTimers {
     if (known !== undefined) return known;
 
     const usual = usualKindOf(details) ?? "";
-    const kind = TIMER_CALLS.has(requestKindOf(usual)) ? usual : null;
+    const kind = TIMER_REQUESTS.has(requestKindOf(usual)) ? usual : null;
     if (this.#kinds.size >= KINDS_LIMIT.count) this.#kinds.clear();
     this.#kinds.set(details, kind);
     return kind;

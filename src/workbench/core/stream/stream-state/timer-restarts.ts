@@ -1,5 +1,5 @@
 /**
- * Finds the calls that have restarted a member's election timer. Only the reply proves that a call
+ * Finds the requests that have restarted a member's election timer. Only the reply proves that a request
  * has arrived, and that the member took its term for current.
  *
  * | the member has                          | the paper | pfsd | hashicorp/raft |
@@ -20,19 +20,19 @@ import {
 } from "../../../../viewer/core/protocol/index.ts";
 import type { TimerRestart } from "../../../../viewer/core/picture/overlays/index.ts";
 
-interface OpenCall {
+interface OpenRequest {
   readonly event: EventMessage;
   readonly at: Instant;
 }
 
 /** More than a cluster with rings has, unless its members keep changing. */
-const CALLS_LIMIT = 1_024;
+const REQUESTS_LIMIT = 1_024;
 
 export class TimerRestarts {
-  /** The last call of each kind from one member to another. */
-  readonly #calls = new Map<string, OpenCall>();
+  /** The last request of each kind from one member to another. */
+  readonly #requests = new Map<string, OpenRequest>();
 
-  /** Takes in a call or a reply, whose `kind` is in the protocol's spelling. */
+  /** Takes in a request or a reply, whose `kind` is in the protocol's spelling. */
   read(
     event: EventMessage,
     kind: string,
@@ -41,21 +41,22 @@ export class TimerRestarts {
   ): TimerRestart | undefined {
     const { source, target } = event;
     if (!isReply(kind)) {
-      if (this.#calls.size >= CALLS_LIMIT) this.#calls.clear();
-      this.#calls.set(`${kind} ${source} ${target}`, { event, at });
+      if (this.#requests.size >= REQUESTS_LIMIT) this.#requests.clear();
+      this.#requests.set(`${kind} ${source} ${target}`, { event, at });
       return undefined;
     }
 
-    const callKind = requestKindOf(kind);
-    const call = this.#calls.get(`${callKind} ${target} ${source}`);
-    if (call === undefined || !hasRestarted(callKind, call.event, event, known)) return undefined;
-    return { at: call.at, caller: target, isVote: callKind === "request-vote" };
+    const requestKind = requestKindOf(kind);
+    const request = this.#requests.get(`${requestKind} ${target} ${source}`);
+    if (request === undefined || !hasRestarted(requestKind, request.event, event, known))
+      return undefined;
+    return { at: request.at, caller: target, isVote: requestKind === "request-vote" };
   }
 }
 
 function hasRestarted(
   kind: string,
-  call: EventMessage,
+  request: EventMessage,
   reply: EventMessage,
   { nodes, origin }: KnownNodes,
 ): boolean {
@@ -66,15 +67,15 @@ function hasRestarted(
   const answer = new ElectionFields(reply);
   if (kind === "request-vote") return isVoteGranted(reply) === true && !answer.isPreVote;
 
-  const { term } = new ElectionFields(call);
+  const { term } = new ElectionFields(request);
   if ((term ?? Infinity) < (answer.term ?? 0)) return false;
   if (answer.isGranted === true) return true;
 
-  const caller = nodes.get(call.source);
+  const caller = nodes.get(request.source);
   if (habits.restartsTimerOnlyOnSuccess || !caller?.isDescribed) return false;
   if (term !== undefined && answer.term !== undefined) return true;
 
-  // Without the terms, a call is current only if its sender has no rival, and is not refused.
+  // Without the terms, a request is current only if its sender has no rival, and is not refused.
   const ownTerm = nodes.get(reply.source)?.raft?.term ?? 0;
   const isCurrent = (term ?? caller.raft?.term ?? Infinity) >= ownTerm;
   const leaders = [...nodes.values()].filter(isLeading);

@@ -17,7 +17,7 @@ export interface Sent extends MessageEvidence {
 }
 
 /** A request and its reply. */
-export interface Call {
+export interface Rpc {
   readonly request: Sent;
   readonly reply: Sent;
   /** The pairing is certain: both have the same call number, or no other request fits the reply. */
@@ -41,13 +41,13 @@ export function hasArrived(proof: MessageEvidence): boolean {
   return !("isUnreceived" in proof) || proof.isUnreceived !== true;
 }
 
-export class Calls {
+export class Rpcs {
   /** The unanswered requests, oldest first, by caller, callee and kind. */
   readonly #waiting = new Map<string, Sent[]>();
   readonly #conventions: Conventions;
 
-  /** The calls whose replies were sent but not received yet, by call number and caller. */
-  readonly #inTransit = new Map<string, Call>();
+  /** The RPCs whose replies were sent but not received yet, by call number and caller. */
+  readonly #inTransit = new Map<string, Rpc>();
   /** The recording says whether a reply reaches its caller. */
   #hasReceipts = false;
 
@@ -74,7 +74,7 @@ export class Calls {
   /**
    * Pairs a reply with its request: by call number, or else with the newest request of its term.
    */
-  onReply(reply: Sent): Call | undefined {
+  onReply(reply: Sent): Rpc | undefined {
     const { source, target, details } = reply.message;
     const waiting = this.#between(target, source, requestKindOf(details));
     const { call, term = 0, isGranted } = reply.fields;
@@ -103,26 +103,26 @@ export class Calls {
     return found;
   }
 
-  /** Records whether a reply has reached its caller, and returns the call if it has. */
-  onReceipt(caller: string, number: number, isReceived: boolean): Call | undefined {
+  /** Records whether a reply has reached its caller, and returns the RPC if it has. */
+  onReceipt(caller: string, number: number, isReceived: boolean): Rpc | undefined {
     this.#hasReceipts = true;
     const key = `${number} ${caller}`;
-    const call = this.#inTransit.get(key);
+    const rpc = this.#inTransit.get(key);
     this.#inTransit.delete(key);
-    if (call === undefined || !isReceived) return undefined;
-    call.reply.isUnreceived = false;
-    return call;
+    if (rpc === undefined || !isReceived) return undefined;
+    rpc.reply.isUnreceived = false;
+    return rpc;
   }
 
   /** The term in which a vote was given; undefined if that can't be told. */
-  termOfVote(reply: Sent, call: Call | undefined): number | undefined {
-    const asked = call?.request.fields.term;
+  termOfVote(reply: Sent, rpc: Rpc | undefined): number | undefined {
+    const asked = rpc?.request.fields.term;
     const { term = 0, isGranted } = reply.fields;
     if (reply.fields.call !== undefined && (isGranted === true || term <= (asked ?? 0))) {
       return asked;
     }
     if (!this.#conventions.hasLaggingTerms) return reply.fields.term;
-    return call?.isCertain === true && term <= (asked ?? 0) ? asked : undefined;
+    return rpc?.isCertain === true && term <= (asked ?? 0) ? asked : undefined;
   }
 
   /**
