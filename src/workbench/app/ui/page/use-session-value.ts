@@ -17,7 +17,7 @@ const FAST_FIELDS = {
   lastMessageAt: 0,
   usualInterval: 0,
   drawn: 0,
-  drawnSplit: 0,
+  drawnPartition: 0,
   simulation: 0,
   hint: 0,
   loading: 0,
