@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocket } from "ws";
-import type { Point } from "../src/viewer/core/base/index.ts";
+import type { Point } from "#viewer/core/base/index.ts";
 import type { BenchPage } from "./bench-page.ts";
 import type { MeasuredBrowser } from "./chromium.ts";
 import { sized } from "./form.ts";

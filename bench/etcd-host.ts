@@ -2,12 +2,12 @@
  * The process that holds a cluster of `demo --etcd`: its proxies and its exporter, and nothing of
  * the load. With `--direct` the members bypass the proxies. It answers each message with its memory.
  */
-import { requireValue } from "../src/viewer/core/base/index.ts";
-import { createDemoClient } from "../server/diagnosis/bridge/etcd/demo-client.ts";
-import { GOING_AWAY } from "../server/exporter/close-codes.ts";
-import { createAccessGuard } from "../server/http/access-guard.ts";
-import { TEACHING_PACE } from "../server/real-etcd/etcd-cluster.ts";
-import { openEtcdDemo } from "../server/real-etcd/etcd-demo.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { createDemoClient } from "#server/diagnosis/bridge/etcd/demo-client.ts";
+import { GOING_AWAY } from "#server/exporter/close-codes.ts";
+import { createAccessGuard } from "#server/http/access-guard.ts";
+import { TEACHING_PACE } from "#server/real-etcd/etcd-cluster.ts";
+import { openEtcdDemo } from "#server/real-etcd/etcd-demo.ts";
 import { sized } from "./form.ts";
 
 export interface HostedMember {

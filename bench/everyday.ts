@@ -5,8 +5,8 @@
  * and one like pfsd's the election timers.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { briskCluster } from "../src/classroom/core/exercises/index.ts";
-import { encodeRun } from "../src/classroom/core/simulation/index.ts";
+import { briskCluster } from "#classroom/core/exercises/index.ts";
+import { encodeRun } from "#classroom/core/simulation/index.ts";
 import type { BenchPage } from "./bench-page.ts";
 import { type MeasuredBrowser, openChromium } from "./chromium.ts";
 import { type Exporter, startExporter } from "./processes.ts";

@@ -1,6 +1,6 @@
 /** Measures the processor time that the Go exporter costs three hashicorp/raft members. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { ExportedRaft } from "../tests/support/exporter/exported-raft.ts";
+import { ExportedRaft } from "#tests/support/exporter/exported-raft.ts";
 import { sized } from "./form.ts";
 import { countingViewer } from "./relay-viewers.ts";
 import { type Target, judgeRatio } from "./targets.ts";

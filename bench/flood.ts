@@ -2,8 +2,8 @@
  * Floods the page for ten seconds: no message may be lost, and the page must react all the time.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { statusText } from "../src/viewer/core/picture/theme/index.ts";
-import type { NodeStatus } from "../src/viewer/core/cluster/index.ts";
+import { statusText } from "#viewer/core/picture/theme/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
 import type { BenchPage } from "./bench-page.ts";
 import { openChromium } from "./chromium.ts";
 import { inputs } from "./inputs.ts";

@@ -2,12 +2,12 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { demoSetup, worldWithLeader } from "../server/classroom/simulation/cluster-setup.ts";
-import { runInRealTime } from "../server/classroom/simulation/real-time-pace.ts";
-import { demoReporting, demoSchedule } from "../server/classroom/simulation/simulated-demo.ts";
-import { createSimulationMessages } from "../server/classroom/simulation/simulation-exporter.ts";
-import { instant } from "../src/viewer/core/base/index.ts";
-import { createLineWriter, headerLine } from "../src/workbench/core/stream/recording/index.ts";
+import { demoSetup, worldWithLeader } from "#server/classroom/simulation/cluster-setup.ts";
+import { runInRealTime } from "#server/classroom/simulation/real-time-pace.ts";
+import { demoReporting, demoSchedule } from "#server/classroom/simulation/simulated-demo.ts";
+import { createSimulationMessages } from "#server/classroom/simulation/simulation-exporter.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
 import { ownCpuMs } from "./command-cost.ts";
 import { sized } from "./form.ts";
 import { measureParsing } from "./million.ts";

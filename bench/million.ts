@@ -1,6 +1,6 @@
 /** A recording of a million messages: an hour of five nodes. */
-import { instant } from "../src/viewer/core/base/index.ts";
-import { createLineWriter, headerLine } from "../src/workbench/core/stream/recording/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
 import { sized } from "./form.ts";
 
 export const MESSAGES = sized({ tiny: 20_000, full: 1_000_000 });

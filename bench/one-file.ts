@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { HAS_WEBKIT, NO_WEBKIT, WebKit } from "../e2e/support/webkit.ts";
-import { CLASSROOM_FILE, createExporterPage } from "../src/workbench/app/share/page-file.ts";
+import { CLASSROOM_FILE, createExporterPage } from "#workbench/app/share/page-file.ts";
 import { openChromium } from "./chromium.ts";
 import { FORM, sized } from "./form.ts";
 import { servePages } from "./pages-server.ts";

@@ -2,7 +2,7 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import sirv from "sirv";
-import { FACTS_QUERY, type ServerFacts } from "../src/viewer/core/base/index.ts";
+import { FACTS_QUERY, type ServerFacts } from "#viewer/core/base/index.ts";
 
 /** `facts` are the answer to a page that asks its server what to show. */
 export async function servePages(

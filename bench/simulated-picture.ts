@@ -8,8 +8,8 @@ import {
   leaderOf,
   seconds,
   setupOf,
-} from "../src/classroom/core/simulation/index.ts";
-import { autopilotFor } from "../src/classroom/core/simulation/inputs/setup.ts";
+} from "#classroom/core/simulation/index.ts";
+import { autopilotFor } from "#classroom/core/simulation/inputs/setup.ts";
 import { openChromium } from "./chromium.ts";
 import { median, table } from "./table.ts";
 import { judgeRatio } from "./targets.ts";

@@ -6,7 +6,7 @@ import {
   leaderOf,
   seconds,
   setupOf,
-} from "../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { median, table, whole } from "./table.ts";
 import { judgeRatio } from "./targets.ts";
 import { MESSAGES, measureParsing, recordingOf } from "./million.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { folderOf } from "../tests/support/server/temporary.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 
 const TOOL = fileURLToPath(new URL("with-chromium.mjs", import.meta.url));
 /** A program that is there for certain: the tool asks no more of a Chromium that was chosen. */

@@ -3,7 +3,7 @@
  * and moved by one `transform`, which is the least work for a browser.
  */
 import { SPAN_MS, SIZE, sequenceScene, windowOf } from "./sequence-scene.ts";
-import { PALETTES, kindStyle } from "../../src/viewer/core/picture/theme/index.ts";
+import { PALETTES, kindStyle } from "#viewer/core/picture/theme/index.ts";
 
 const { composer, inputAt, last } = sequenceScene();
 const SVG = "http://www.w3.org/2000/svg";

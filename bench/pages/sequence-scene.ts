@@ -1,14 +1,14 @@
 /** The data of both diagrams: 50 nodes, and a given number of arrows in view, none folded. */
-import { EventLogHistory } from "../../src/workbench/core/history/intake/index.ts";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../src/viewer/core/cluster/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import {
   type SequenceInput,
   EMPTY_SEARCH,
   createSequenceComposer,
   createEventMatcher,
-} from "../../src/workbench/core/picture/sequence/index.ts";
-import { createEventLog } from "../../src/viewer/core/event-log/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 
 export const SIZE = { width: 1280, height: 800 };
 const NODES = 50;

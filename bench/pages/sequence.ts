@@ -1,5 +1,5 @@
 /** Our diagram, its window moving in every frame. */
-import { SequencePainter } from "../../src/workbench/app/sequence/canvas/index.ts";
+import { SequencePainter } from "#workbench/app/sequence/canvas/index.ts";
 import { SIZE, sequenceScene, windowOf } from "./sequence-scene.ts";
 
 const { composer, inputAt, last } = sequenceScene();

@@ -2,30 +2,30 @@
  * The timeline over an hour of 50 nodes with a million records, zoomed; and beside it what
  * anybody would write first: each change in the window a rectangle, each message counted.
  */
-import { EventLogHistory } from "../../src/workbench/core/history/intake/index.ts";
-import { instant, randomFrom } from "../../src/viewer/core/base/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import { instant, randomFrom } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
-} from "../../src/viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type TimeWindow,
   spanOf,
   windowPlacing,
-} from "../../src/workbench/core/picture/axis/time-window.ts";
-import { PALETTES } from "../../src/viewer/core/picture/theme/index.ts";
+} from "#workbench/core/picture/axis/time-window.ts";
+import { PALETTES } from "#viewer/core/picture/theme/index.ts";
 import {
   composeTimeline,
   Timeline,
   createTimelineScene,
   timelineIncidentsOf,
   measureTimeline,
-} from "../../src/workbench/core/picture/timeline/index.ts";
-import { RECORD, createEventLog } from "../../src/viewer/core/event-log/index.ts";
-import { createTimelinePainter } from "../../src/workbench/app/timeline/canvas/timeline-painter.ts";
+} from "#workbench/core/picture/timeline/index.ts";
+import { RECORD, createEventLog } from "#viewer/core/event-log/index.ts";
+import { createTimelinePainter } from "#workbench/app/timeline/canvas/timeline-painter.ts";
 
 const NODES = 50;
 const RECORDS = 1_000_000;

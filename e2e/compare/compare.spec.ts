@@ -4,9 +4,9 @@ import { axeFinds } from "../support/axe.ts";
 import { Exporter } from "../support/exporter.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { FIVE, UUIDS, cluster, node, nodechange, state } from "../support/wire.ts";
-import { exportersText } from "../../src/workbench/app/compare/exporters/exporters.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { exportersText } from "#workbench/app/compare/exporters/exporters.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 

@@ -17,9 +17,9 @@ import {
   end,
 } from "../support/side-by-side.ts";
 import { changeSource, playhead, source } from "../support/find.ts";
-import { sideBySideText } from "../../src/workbench/app/compare/side-by-side/side-by-side.text.ts";
-import { timelineText, timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { sideBySideText } from "#workbench/app/compare/side-by-side/side-by-side.text.ts";
+import { timelineText, timeText } from "#workbench/app/timeline/time.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 test.use({ sinceStart: true });
 
 test("two files under one clock: aligned, stepped through, where they differ, and left", async ({

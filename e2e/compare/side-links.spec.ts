@@ -15,7 +15,7 @@ import {
 } from "../support/side-by-side.ts";
 import { playButton, playhead, source } from "../support/find.ts";
 import { cluster, state } from "../support/wire.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 // Chromium itself tells of what a server answers or keeps from us.
 test.use({

@@ -18,9 +18,9 @@ import {
   halves,
 } from "../support/side-by-side.ts";
 import { speedValue } from "../support/find.ts";
-import { timelineText, timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { sideBySideText } from "../../src/workbench/app/compare/side-by-side/side-by-side.text.ts";
-import { helpText } from "../../src/workbench/app/help/help.text.ts";
+import { timelineText, timeText } from "#workbench/app/timeline/time.text.ts";
+import { sideBySideText } from "#workbench/app/compare/side-by-side/side-by-side.text.ts";
+import { helpText } from "#workbench/app/help/help.text.ts";
 
 test("each key of time goes where help says, with the focus beside the pictures or on one", async ({
   page,

@@ -6,12 +6,12 @@ import { expect, test } from "../support/fixtures.ts";
 import { CAPTURE } from "../support/command.ts";
 import { httpServer, slowServer } from "../support/servers.ts";
 import { changeSource, source } from "../support/find.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { ownRaftText } from "../../src/classroom/app/own-raft/own-raft.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { openFileText } from "../../src/workbench/app/files/open-file.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { ownRaftText } from "#classroom/app/own-raft/own-raft.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { openFileText } from "#workbench/app/files/open-file.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 
 // Chromium itself tells of what a server answers or keeps from us.
 test.use({ expected: /^(Access to fetch at |Failed to load resource: the server responded with)/ });

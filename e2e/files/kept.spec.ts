@@ -1,10 +1,10 @@
 /** What the browser keeps of sessions, hosts and files: over time, in two tabs, after a reload. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { openFileText } from "../../src/workbench/app/files/open-file.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { openFileText } from "#workbench/app/files/open-file.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { changeSource, health, sourceMenu } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";

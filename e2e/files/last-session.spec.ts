@@ -7,8 +7,8 @@ import { UUIDS, event, takeover, nodechange } from "../support/wire.ts";
 import { playButton, playhead, changeSource } from "../support/find.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { countSaved } from "../support/saved-sessions.ts";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true, sinceStart: true });
 

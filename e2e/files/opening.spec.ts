@@ -9,9 +9,9 @@ import { expect, test } from "../support/fixtures.ts";
 import { httpServer } from "../support/servers.ts";
 import { event, node, state } from "../support/wire.ts";
 import { changeSource, source } from "../support/find.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { openFileText } from "../../src/workbench/app/files/open-file.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { openFileText } from "#workbench/app/files/open-file.text.ts";
 
 const A = node(1);
 const B = node(2);

@@ -9,9 +9,9 @@ import { expect, test } from "../support/fixtures.ts";
 import { FIVE, UUIDS, event, nodechange, state, takeover } from "../support/wire.ts";
 import { countSaved } from "../support/saved-sessions.ts";
 import { closeShare, share } from "../support/saving.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 import { later } from "../support/page-clock.ts";
 
 test.use({ hasTimeline: true });

@@ -1,6 +1,6 @@
 /** The canvases on Chromium's GPU path, with an emulated GPU and a screen of high density. */
 import type { Locator, Page } from "@playwright/test";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
 import { chooseFromTime } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";

@@ -1,5 +1,5 @@
 /** An election can be read while it happens, and a request's sentence stays until there is one. */
-import { toldWin } from "../../tests/support/core/wins.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { FIVE, UUIDS, nodechange } from "../support/wire.ts";

@@ -1,7 +1,7 @@
 /** An election of a few milliseconds is drawn cause before effect, while the truth waits for nothing. */
 import type { Page } from "@playwright/test";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 import { EmbeddingPage, pageServer } from "../support/embedding-page.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";

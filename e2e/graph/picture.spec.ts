@@ -5,11 +5,11 @@ import { chooseInHeader, sourceMenu } from "../support/find.ts";
 import { later } from "../support/page-clock.ts";
 import { distance } from "../support/raftglass.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../support/wire.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
-import { pictureText } from "../../src/workbench/app/graph/picture.text.ts";
-import { inspectorText } from "../../src/workbench/app/panels/inspector/inspector.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
+import { pictureText } from "#workbench/app/graph/picture.text.ts";
+import { inspectorText } from "#workbench/app/panels/inspector/inspector.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
 

@@ -1,5 +1,5 @@
 /** The sentence and the picture follow members and votes of an exporter without extensions. */
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { event, node, nodechange, state } from "../support/wire.ts";

@@ -2,9 +2,9 @@
 import { expect, test } from "../support/fixtures.ts";
 import { middle } from "../support/raftglass.ts";
 import { node } from "../support/wire.ts";
-import { pictureText } from "../../src/workbench/app/graph/picture.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { pictureText } from "#workbench/app/graph/picture.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true });
 

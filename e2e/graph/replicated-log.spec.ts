@@ -1,6 +1,6 @@
 /** The replicated log beside the graph: its cells and bars, its room on the page, and its keys. */
 import type { Page } from "@playwright/test";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { nodesOf } from "../support/page-states.ts";

@@ -5,8 +5,8 @@
 import { type Page } from "@playwright/test";
 import { expect, test } from "../support/fixtures.ts";
 import { UUIDS, event, node, state } from "../support/wire.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
 
 const STEADY = `
   /* Browsers begin with smaller text where the font is monospace, and the picture follows it. */

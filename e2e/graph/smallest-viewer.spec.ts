@@ -1,7 +1,7 @@
 /** The example in src/viewer shows an election of an exporter that uses only the specification. */
 import { type Page, expect, test } from "@playwright/test";
 import { createServer } from "vite";
-import { PALETTES } from "../../src/viewer/core/picture/theme/index.ts";
+import { PALETTES } from "#viewer/core/picture/theme/index.ts";
 import { Exporter } from "../support/exporter.ts";
 import { UUIDS, event, nodechange } from "../support/wire.ts";
 

@@ -1,6 +1,6 @@
 /** The ring of votes, read from the canvas's pixels and from its text for screen readers. */
 import type { Page } from "@playwright/test";
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 import { Elections, uuidOf } from "../support/elections.ts";
 import { expect, test } from "../support/fixtures.ts";
 import type { Raftglass } from "../support/raftglass.ts";

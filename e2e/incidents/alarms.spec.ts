@@ -3,11 +3,11 @@ import type { Page } from "@playwright/test";
 import { UUIDS, event, node, nodechange, state, KEEP_ALIVE } from "../support/wire.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { chooseInHeader } from "../support/find.ts";
-import { alarmsText } from "../../src/workbench/app/incidents/alarms/alarms.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { alarmsText } from "#workbench/app/incidents/alarms/alarms.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 import { later } from "../support/page-clock.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;

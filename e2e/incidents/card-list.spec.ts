@@ -1,9 +1,9 @@
 /** Cards are rendered again only when they change, and yet always look like those of a new list. */
 import type { Locator, Page } from "@playwright/test";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { node, nodechange } from "../support/wire.ts";

@@ -1,6 +1,6 @@
 /** What the page counts and offers around the picture, on an exporter without extensions. */
-import { sequenceKeyText } from "../../src/workbench/app/sequence/sequence.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { sequenceKeyText } from "#workbench/app/sequence/sequence.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { sequenceOf } from "../support/sequence.ts";

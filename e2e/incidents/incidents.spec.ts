@@ -6,11 +6,11 @@ import { playButton } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { event, node, nodechange } from "../support/wire.ts";
 import { later } from "../support/page-clock.ts";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
-import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { toldHandover, toldStep, toldWin } from "../../tests/support/core/wins.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
+import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
+import { toldHandover, toldStep, toldWin } from "#tests/support/core/wins.ts";
 
 const cardList = (page: Page): Locator => page.getByRole("list", { name: incidentsText.list });
 const titles = (page: Page): Locator => cardList(page).getByRole("heading");

@@ -3,8 +3,8 @@ import { UUIDS, event, node, nodechange, KEEP_ALIVE } from "../support/wire.ts";
 import { expect, test } from "../support/fixtures.ts";
 import type { Page } from "@playwright/test";
 import { chooseInHeader } from "../support/find.ts";
-import { alarmsText } from "../../src/workbench/app/incidents/alarms/alarms.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
+import { alarmsText } from "#workbench/app/incidents/alarms/alarms.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
 import { later } from "../support/page-clock.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;

@@ -3,9 +3,9 @@ import type { Page } from "@playwright/test";
 import { expectAccessible } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { UUIDS, cluster, node, state } from "../support/wire.ts";
-import { problemsText } from "../../src/workbench/app/incidents/problems/problems.text.ts";
-import { logsText } from "../../src/diagnosis/app/logs.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
+import { problemsText } from "#workbench/app/incidents/problems/problems.text.ts";
+import { logsText } from "#diagnosis/app/logs.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
 
 const [FIRST = "", , THIRD = ""] = UUIDS;
 const TS = Date.UTC(2026, 0, 1, 12);

@@ -3,10 +3,10 @@ import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { expect, test } from "../support/fixtures.ts";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
-import { logsText } from "../../src/diagnosis/app/logs.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
+import { logsText } from "#diagnosis/app/logs.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 
 const LOGS = fileURLToPath(new URL("../../tests/fixtures/logs/", import.meta.url));
 

@@ -4,9 +4,9 @@ import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import type { Page, TestInfo } from "@playwright/test";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
-import { logsText } from "../../src/diagnosis/app/logs.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
+import { logsText } from "#diagnosis/app/logs.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
 import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
 

@@ -5,8 +5,8 @@ import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import type { TestInfo } from "@playwright/test";
-import { openFileText } from "../../src/workbench/app/files/open-file.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
+import { openFileText } from "#workbench/app/files/open-file.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 
 const SERVER = new URL("../../dist/server/", import.meta.url);

@@ -6,15 +6,15 @@ import type { Page, Locator } from "@playwright/test";
 import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { share } from "../support/saving.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
-import { groupsText } from "../../src/diagnosis/app/groups/groups.text.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
-import { logsText } from "../../src/diagnosis/app/logs.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { toldStep } from "../../tests/support/core/wins.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
+import { groupsText } from "#diagnosis/app/groups/groups.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
+import { logsText } from "#diagnosis/app/logs.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { toldStep } from "#tests/support/core/wins.ts";
 
 const LOGS = fileURLToPath(new URL("../../tests/fixtures/logs/", import.meta.url));
 

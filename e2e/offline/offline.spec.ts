@@ -8,9 +8,9 @@ import { expect, test } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { PAGE, SUB_FOLDER, staticServer } from "../support/servers.ts";
 import { source } from "../support/find.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
 import { speedUp, toOperatorView } from "../support/classroom.ts";
 
 test.use({ serviceWorkers: "allow", hasTimeline: true });

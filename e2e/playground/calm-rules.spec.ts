@@ -1,7 +1,7 @@
 /** The panel of rules in a healthy cluster, and beside the other panels. */
-import { rulesText as text } from "../../src/classroom/app/playground/rules/rules.text.ts";
-import { briskCluster } from "../../src/classroom/core/exercises/index.ts";
-import { encodeRun, seconds } from "../../src/classroom/core/simulation/index.ts";
+import { rulesText as text } from "#classroom/app/playground/rules/rules.text.ts";
+import { briskCluster } from "#classroom/core/exercises/index.ts";
+import { encodeRun, seconds } from "#classroom/core/simulation/index.ts";
 import { moreButton } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 

@@ -13,16 +13,16 @@ import {
 } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { fact, playhead, speedValue } from "../support/find.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { actionText } from "../../src/workbench/app/ui/actions/actions.text.ts";
-import { brokenRulesText } from "../../src/classroom/app/broken-rules.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { actionText } from "#workbench/app/ui/actions/actions.text.ts";
+import { brokenRulesText } from "#classroom/app/broken-rules.text.ts";
 import {
   clusterText,
   moreText,
   runText,
   serverText,
   stateText,
-} from "../../src/classroom/app/simulation.text.ts";
+} from "#classroom/app/simulation.text.ts";
 
 test("keyboard alone: a server is inspected, frozen and written to, and then watched", async ({
   page,

@@ -1,6 +1,6 @@
 /** The four stories about a client, with half a minute of simulated time between the presses. */
 import type { Page } from "@playwright/test";
-import { actionText, requestTableText } from "../../src/workbench/app/ui/actions/actions.text.ts";
+import { actionText, requestTableText } from "#workbench/app/ui/actions/actions.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { begin, moreButton } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";

@@ -5,9 +5,9 @@ import { openGroup, press, toOperatorView, toPlayground } from "../support/class
 import { expect, test } from "../support/fixtures.ts";
 import type { Raftglass } from "../support/raftglass.ts";
 import { changeSource, playhead, source } from "../support/find.ts";
-import { classroomShareText } from "../../src/workbench/app/share/export.text.ts";
-import { runText } from "../../src/classroom/app/simulation.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { classroomShareText } from "#workbench/app/share/export.text.ts";
+import { runText } from "#classroom/app/simulation.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 const JSON_SIGNS = `"{}[]`;
 const SAFE_SIGNS = "'()!*";

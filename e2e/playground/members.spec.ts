@@ -3,7 +3,7 @@ import { openGroup, press } from "../support/classroom.ts";
 import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
-import { demoText } from "../../src/workbench/app/demo/demo.text.ts";
+import { demoText } from "#workbench/app/demo/demo.text.ts";
 
 test("from the demo's More to a snapshot and a removed server", async ({ page }) => {
   const command = await Command.start("demo", "--port", "0", "--export-port", "0", "--no-chaos");

@@ -3,7 +3,7 @@ import { axeFinds } from "../support/axe.ts";
 import { RUN as WITH_LEADER, more, moreButton, openGroup, tabTo } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { fact } from "../support/find.ts";
-import { messageText } from "../../src/classroom/app/simulation.text.ts";
+import { messageText } from "#classroom/app/simulation.text.ts";
 
 /** It ends while node-1's requests for votes are in flight. */
 const RUN = "!2,('pace':'classroom'),!!500000,'time-out-now',1**,900000e";

@@ -1,7 +1,7 @@
 /** A partition made by a list and the keyboard, and how the playground draws it. */
 import { moreButton, openGroup, tabTo, withActions } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { networkText } from "../../src/classroom/app/simulation.text.ts";
+import { networkText } from "#classroom/app/simulation.text.ts";
 
 test("on a phone the network is cut by a list and the keyboard, and the cut is drawn", async ({
   page,

@@ -4,12 +4,12 @@ import { LOOKS, axeFinds } from "../support/axe.ts";
 import { moreButton } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { replayed } from "../support/saving.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { classroomShareText } from "../../src/workbench/app/share/export.text.ts";
-import { rulesText as text } from "../../src/classroom/app/playground/rules/rules.text.ts";
-import { briskCluster } from "../../src/classroom/core/exercises/index.ts";
-import { LESSONS, planLesson } from "../../src/classroom/core/lessons/index.ts";
-import { type Run, encodeRun, seconds } from "../../src/classroom/core/simulation/index.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { classroomShareText } from "#workbench/app/share/export.text.ts";
+import { rulesText as text } from "#classroom/app/playground/rules/rules.text.ts";
+import { briskCluster } from "#classroom/core/exercises/index.ts";
+import { LESSONS, planLesson } from "#classroom/core/lessons/index.ts";
+import { type Run, encodeRun, seconds } from "#classroom/core/simulation/index.ts";
 
 const panel = (page: Page) => page.getByRole("region", { name: text.label });
 const title = (page: Page) => panel(page).getByRole("heading");

@@ -13,9 +13,9 @@ import {
 import { expect, test } from "../support/fixtures.ts";
 import { SUB_FOLDER } from "../support/servers.ts";
 import { playhead, speedValue } from "../support/find.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
-import { runText } from "../../src/classroom/app/simulation.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
+import { runText } from "#classroom/app/simulation.text.ts";
 
 test.use({ hasTimeline: true });
 

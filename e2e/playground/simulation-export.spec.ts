@@ -6,10 +6,10 @@ import { expect, test } from "../support/fixtures.ts";
 import type { Raftglass } from "../support/raftglass.ts";
 import { closeShare, replayed, saved, seenImage, share, watchedFilm } from "../support/saving.ts";
 import { playhead } from "../support/find.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
 
 test.use({ hasTimeline: true });
 

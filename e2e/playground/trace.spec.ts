@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { openGroup } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { runText } from "../../src/classroom/app/simulation.text.ts";
+import { runText } from "#classroom/app/simulation.text.ts";
 
 const PROGRAM = fileURLToPath(new URL("../../dist/server/cli.js", import.meta.url));
 const WORLDS = JSON.parse(

@@ -1,9 +1,9 @@
 /** Undo in the playground and in exercises, by key and by button. */
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { captionText } from "../../src/classroom/app/captions.text.ts";
+import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
+import { captionText } from "#classroom/app/captions.text.ts";
 import { RUN, moreButton } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { playgroundText } from "../../src/classroom/app/playground/playground.text.ts";
+import { playgroundText } from "#classroom/app/playground/playground.text.ts";
 
 test("Ctrl+Z and Undo take back the actions of one pause one by one", async ({ page, plain }) => {
   const button = (name: string) => page.locator(".playground-dock").getByRole("button", { name });

@@ -2,8 +2,8 @@
 import { strip, toOperatorView, withLeader } from "../support/classroom.ts";
 import { changeSource, playhead } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
 
 test.use({ hasTimeline: true });
 

@@ -1,9 +1,9 @@
 /** Keys, links and embed messages from before the playground, and what the old panel could do. */
 import type { Page } from "@playwright/test";
-import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
-import { clusterText, moreText } from "../../src/classroom/app/simulation.text.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
+import { exerciseText } from "#classroom/app/exercises/exercises.text.ts";
+import { clusterText, moreText } from "#classroom/app/simulation.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import {
   RUN,

@@ -4,8 +4,8 @@ import { fileURLToPath } from "node:url";
 import { toOperatorView } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 import type { Raftglass } from "../support/raftglass.ts";
-import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
+import { exerciseText } from "#classroom/app/exercises/exercises.text.ts";
+import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
 
 const sample = (name: string): Promise<string> =>
   readFile(

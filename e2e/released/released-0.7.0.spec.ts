@@ -1,6 +1,6 @@
 /** What only the page can open of released/0.7.0. Its saved session is in reload-plain.spec.ts. */
 import { readFileSync } from "node:fs";
-import { rulesText } from "../../src/classroom/app/playground/rules/rules.text.ts";
+import { rulesText } from "#classroom/app/playground/rules/rules.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 
 test("its link to a decision opens at that decision", async ({ page, plain }) => {

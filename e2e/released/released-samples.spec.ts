@@ -1,7 +1,7 @@
 /** What only the page can open of the samples of 0.5.0, 0.8.0 and 0.9.0. */
 import { readFileSync } from "node:fs";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { storeSaved } from "../support/saved-sessions.ts";
 

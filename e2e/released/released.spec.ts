@@ -4,9 +4,9 @@ import { fileURLToPath } from "node:url";
 import { openGroup, toOperatorView, toPlayground } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { saved } from "../support/saving.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { runText } from "../../src/classroom/app/simulation.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { runText } from "#classroom/app/simulation.text.ts";
 
 const pathOf = (name: string): string =>
   fileURLToPath(new URL(`../../tests/fixtures/released/0.1.0-a/${name}`, import.meta.url));

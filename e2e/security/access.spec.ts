@@ -8,8 +8,8 @@ import { firstMessage } from "../support/first-message.ts";
 import { expect } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { type Listening, httpServer, PAGE } from "../support/servers.ts";
-import { accessText } from "../../src/workbench/app/access/access.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { accessText } from "#workbench/app/access/access.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 interface Fixtures {
   /** In it `evil.test` and all names below it lead to this machine, as an attacker's DNS would. */

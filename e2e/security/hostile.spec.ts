@@ -2,10 +2,10 @@
 import { expect, test } from "../support/fixtures.ts";
 import { FIVE, event, heartbeats, node, nodechange, state } from "../support/wire.ts";
 import { fact } from "../support/find.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { inspectorText } from "../../src/workbench/app/panels/inspector/inspector.text.ts";
-import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
-import { anyWin } from "../../tests/support/core/wins.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { inspectorText } from "#workbench/app/panels/inspector/inspector.text.ts";
+import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { anyWin } from "#tests/support/core/wins.ts";
 
 const RIGHT_TO_LEFT = "\u202e";
 const ZERO_WIDTH = "\u200b";

@@ -4,8 +4,8 @@ import { expect, test } from "../support/fixtures.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../support/wire.ts";
 import { sequenceOf, sequenceWith } from "../support/sequence.ts";
 import { later } from "../support/page-clock.ts";
-import { sequenceKeyText, sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { sequenceKeyText, sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 const [LEADER = "", SECOND = "", THIRD = ""] = UUIDS;
 

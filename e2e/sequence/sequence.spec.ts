@@ -3,9 +3,9 @@ import { expect, test } from "../support/fixtures.ts";
 import { UUIDS, event, heartbeats, node, nodechange } from "../support/wire.ts";
 import { sequenceOf, sequenceWith } from "../support/sequence.ts";
 import { later } from "../support/page-clock.ts";
-import { sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 
 const [LEADER = "", SECOND = "", THIRD = ""] = UUIDS;
 

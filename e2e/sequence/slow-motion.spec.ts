@@ -1,10 +1,10 @@
 /** Elections and writes of real pfsd daemons in slow motion: live, recorded, and from a link. */
 import type { Page } from "@playwright/test";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { slowMotionText as text } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { mergeRun } from "../../tests/support/pfsd-runs.ts";
-import { readRun } from "../../tests/support/server/exporter-runs.ts";
-import { toldStep, toldWin } from "../../tests/support/core/wins.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { slowMotionText as text } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { mergeRun } from "#tests/support/pfsd-runs.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { toldStep, toldWin } from "#tests/support/core/wins.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";

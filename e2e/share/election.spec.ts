@@ -1,10 +1,10 @@
 /** What is shared shows its election or outage: in its image, its link and its replay file. */
 import { spawnSync } from "node:child_process";
 import type { Page } from "@playwright/test";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { summaryText } from "../../src/workbench/app/summary/summary.text.ts";
-import { pattern, toldWin, winSource } from "../../tests/support/core/wins.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { summaryText } from "#workbench/app/summary/summary.text.ts";
+import { pattern, toldWin, winSource } from "#tests/support/core/wins.ts";
 import { Elections, uuidOf } from "../support/elections.ts";
 import type { Exporter } from "../support/exporter.ts";
 import { playButton } from "../support/find.ts";

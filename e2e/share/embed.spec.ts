@@ -5,7 +5,7 @@ import { CAPTURE, Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { SUB_FOLDER, staticServer } from "../support/servers.ts";
 import { health, source } from "../support/find.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 
 test("a frame is steered by messages, and tells what happens", async ({ page, site }) => {
   const server = await pageServer();

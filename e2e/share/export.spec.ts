@@ -6,10 +6,10 @@ import { closeShare, replayed, saved, seenImage, share, watchedFilm } from "../s
 import { FIVE, state, takeover } from "../support/wire.ts";
 import { playButton, playhead, speedValue } from "../support/find.ts";
 import { later } from "../support/page-clock.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 test.use({ hasTimeline: true });
 

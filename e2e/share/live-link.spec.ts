@@ -1,8 +1,8 @@
 /** The live link and its QR code: who can join with them, and that nothing else holds the token. */
 import { execFileSync } from "node:child_process";
 import type { Page } from "@playwright/test";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { liveLinkText as text, shareText } from "../../src/workbench/app/share/export.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { liveLinkText as text, shareText } from "#workbench/app/share/export.text.ts";
 import { expectAccessible } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";

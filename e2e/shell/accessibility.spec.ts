@@ -6,11 +6,11 @@ import { expect, test } from "../support/fixtures.ts";
 import type { Exporter } from "../support/exporter.ts";
 import type { Raftglass } from "../support/raftglass.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../support/wire.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { pictureText } from "../../src/workbench/app/graph/picture.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { pictureText } from "#workbench/app/graph/picture.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
 
 const [FIRST = ""] = UUIDS;
 

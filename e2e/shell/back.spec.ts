@@ -1,11 +1,11 @@
 /** The browser's Back and Forward go from screen to screen. */
 import type { Locator, Page } from "@playwright/test";
 import { expect, test } from "../support/fixtures.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
-import { lessonListText, lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { playgroundText } from "../../src/classroom/app/playground/playground.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { exerciseText } from "#classroom/app/exercises/exercises.text.ts";
+import { lessonListText, lessonText } from "#classroom/app/lessons/lessons.text.ts";
+import { playgroundText } from "#classroom/app/playground/playground.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
 
 function screensOf(page: Page) {
   const list = page.getByRole("dialog", { name: lessonListText.title });

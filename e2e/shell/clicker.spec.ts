@@ -1,11 +1,11 @@
 /** A lecture in the projector view with a clicker's keys: the picture waits at elections and writes. */
 import type { Page } from "@playwright/test";
-import { afreshText } from "../../src/workbench/app/afresh/afresh.text.ts";
-import { demoText } from "../../src/workbench/app/demo/demo.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { clickerText } from "../../src/workbench/app/clicker/clicker.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { afreshText } from "#workbench/app/afresh/afresh.text.ts";
+import { demoText } from "#workbench/app/demo/demo.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { clickerText } from "#workbench/app/clicker/clicker.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { Elections } from "../support/elections.ts";

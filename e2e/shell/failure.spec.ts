@@ -1,6 +1,6 @@
 /** An error in rendering never leaves the page blank. */
 import type { Page } from "@playwright/test";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 
 test.use({ expected: /broken on purpose|NotFoundError/ });

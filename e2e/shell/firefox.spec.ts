@@ -6,9 +6,9 @@ import { Firefox } from "../support/firefox.ts";
 import { expect, test as base } from "../support/fixtures.ts";
 import { KEEP_RESULTS, watchedFilm } from "../support/saving.ts";
 import { PAGE } from "../support/servers.ts";
-import { classroomShareText, shareText } from "../../src/workbench/app/share/export.text.ts";
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { classroomShareText, shareText } from "#workbench/app/share/export.text.ts";
+import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 
 const PAGE_UP = "\uE00E";
 

@@ -4,14 +4,14 @@ import { sourceMenu } from "../support/find.ts";
 import { distance } from "../support/raftglass.ts";
 import { UUIDS, event, nodechange } from "../support/wire.ts";
 import { tabTo } from "../support/classroom.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { pictureText } from "../../src/workbench/app/graph/picture.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { inspectorText } from "../../src/workbench/app/panels/inspector/inspector.text.ts";
-import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
-import { helpText } from "../../src/workbench/app/help/help.text.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { pictureText } from "#workbench/app/graph/picture.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { inspectorText } from "#workbench/app/panels/inspector/inspector.text.ts";
+import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { helpText } from "#workbench/app/help/help.text.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 

@@ -1,7 +1,7 @@
 /** The live view as a first visit finds it: the graph has the screen, and the rest unfolds. */
 import type { Page } from "@playwright/test";
-import { demoText } from "../../src/workbench/app/demo/demo.text.ts";
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { demoText } from "#workbench/app/demo/demo.text.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";

@@ -1,7 +1,7 @@
 /** A sentence that is too long for its row keeps its size, and leaves the rest to a card. */
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { node, nodechange } from "../support/wire.ts";

@@ -1,5 +1,5 @@
 /** The table of odd servers, with real sockets and a real browser. Its times are tested elsewhere. */
-import { ODD_SERVERS, startOddServer } from "../../tests/support/server/odd-servers.ts";
+import { ODD_SERVERS, startOddServer } from "#tests/support/server/odd-servers.ts";
 import { expect, test } from "../support/fixtures.ts";
 
 for (const odd of ODD_SERVERS.filter(({ page }) => page !== "never")) {

@@ -3,7 +3,7 @@ import { expect, test } from "../support/fixtures.ts";
 import { findIntersections, testOnTop, findLayoutFaults } from "../support/on-top.ts";
 import { STATES, nodesOf } from "../support/page-states.ts";
 import { event } from "../support/wire.ts";
-import { timelineText, timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { timelineText, timeText } from "#workbench/app/timeline/time.text.ts";
 
 test.describe("the fullest states", () => {
   testOnTop("past", 5);

@@ -1,7 +1,7 @@
 /** A double click, or a key that is held down, is one press on every screen. */
 import type { Page } from "@playwright/test";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
 import { changeSource } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { sharePanel } from "../support/saving.ts";

@@ -11,13 +11,13 @@ import {
   nodechange,
   state,
 } from "../support/wire.ts";
-import { nodesText } from "../../src/workbench/app/panels/nodes/nodes.text.ts";
-import { inspectorText } from "../../src/workbench/app/panels/inspector/inspector.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
-import { protocolText } from "../../src/workbench/app/panels/protocol/protocol.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { nodesText } from "#workbench/app/panels/nodes/nodes.text.ts";
+import { inspectorText } from "#workbench/app/panels/inspector/inspector.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { protocolText } from "#workbench/app/panels/protocol/protocol.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 
 const [FIRST = "", SECOND = "", THIRD = ""] = UUIDS;
 

@@ -1,8 +1,8 @@
 /** A phone is a student's screen: most of it is the picture, and the panel opens over that. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { anyWin } from "../../tests/support/core/wins.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { anyWin } from "#tests/support/core/wins.ts";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { DemoStage, ELECTION } from "../support/demo-stage.ts";

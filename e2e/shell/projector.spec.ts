@@ -1,6 +1,6 @@
 /** The projector view of a live cluster, and the wake lock that it shares with the classroom. */
 import type { Page } from "@playwright/test";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { RUN } from "../support/classroom.ts";
 import { Command } from "../support/command.ts";

@@ -1,6 +1,6 @@
 /** With “Wait for clicker”, a live cluster's replay asks the class before it tells. */
 import { pathToFileURL } from "node:url";
-import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";

@@ -2,11 +2,11 @@
 import { readFileSync, readdirSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { changeSource } from "../support/find.ts";
-import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
-import { sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { logsText } from "../../src/diagnosis/app/logs.text.ts";
+import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { logsText } from "#diagnosis/app/logs.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { cluster, state } from "../support/wire.ts";
 

@@ -3,9 +3,9 @@ import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { changeSource } from "../support/find.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { openFileText } from "../../src/workbench/app/files/open-file.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { openFileText } from "#workbench/app/files/open-file.text.ts";
 
 test("shows five named nodes, who leads, and packets @smoke", async ({ page }) => {
   const command = await Command.start("serve", "--port", "0", "--export-port", "0");

@@ -1,8 +1,8 @@
 /** The page under the browser's translation: nothing throws, and no frame shows stale text. */
 import type { Page } from "@playwright/test";
-import { demoText } from "../../src/workbench/app/demo/demo.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
+import { demoText } from "#workbench/app/demo/demo.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
 import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";

@@ -5,10 +5,10 @@ import { expect, test as base } from "../support/fixtures.ts";
 import { KEEP_RESULTS } from "../support/saving.ts";
 import { PAGE, SUB_FOLDER } from "../support/servers.ts";
 import { HAS_WEBKIT, NO_WEBKIT, WebKit } from "../support/webkit.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 
 /** As WebDriver writes them. */
 const TAB = "\uE004";

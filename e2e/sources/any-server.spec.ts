@@ -4,8 +4,8 @@ import {
   hasNoQuery,
   hasOwnOrigin,
   startStrictExporter,
-} from "../../tests/support/server/strict-exporter.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
+} from "#tests/support/server/strict-exporter.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
 import { Command } from "../support/command.ts";
 import { source } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";

@@ -4,9 +4,9 @@ import { expect, test } from "../support/fixtures.ts";
 import { Exporter } from "../support/exporter.ts";
 import { FIVE, KEEP_ALIVE, UUIDS, event, nodechange, state, node } from "../support/wire.ts";
 import { changeSource, source } from "../support/find.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { statusLineText } from "../../src/workbench/app/ui/status/status-line.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { statusLineText } from "#workbench/app/ui/status/status-line.text.ts";
 
 const [LEADER = "", FOLLOWER = ""] = UUIDS;
 

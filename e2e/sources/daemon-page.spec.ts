@@ -1,9 +1,9 @@
 /** A lecture on the page that a real member serves over plain http: start afresh, share, alarm. */
 import { readFile } from "node:fs/promises";
 import { type Page, expect, test } from "@playwright/test";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { ExportedRaft, type RaftMember } from "../../tests/support/exporter/exported-raft.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { ExportedRaft, type RaftMember } from "#tests/support/exporter/exported-raft.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { closeShare, saved, share } from "../support/saving.ts";
 

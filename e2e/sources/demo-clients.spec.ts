@@ -1,5 +1,5 @@
 /** The client of the simulated demo, and the buttons that act on any member or link. */
-import type { DemoChoices } from "../../src/viewer/core/protocol/index.ts";
+import type { DemoChoices } from "#viewer/core/protocol/index.ts";
 import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { DemoStage, playLateCommitAndRetry, playStaleReadAndLoss } from "../support/demo-stage.ts";

@@ -1,8 +1,8 @@
 /** Nothing acts on the demo's cluster unseen or twice. */
 import type { Page } from "@playwright/test";
-import { demoText } from "../../src/workbench/app/demo/demo.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { demoText } from "#workbench/app/demo/demo.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 import { Command } from "../support/command.ts";
 import { DemoStage, ELECTION } from "../support/demo-stage.ts";
 import { expect, test } from "../support/fixtures.ts";

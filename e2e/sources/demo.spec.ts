@@ -7,12 +7,12 @@ import { expect, test } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { sourceMenu } from "../support/find.ts";
 import { FIVE } from "../support/wire.ts";
-import { demoText } from "../../src/workbench/app/demo/demo.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { eventsText } from "../../src/workbench/app/panels/events/events.text.ts";
-import { lessonListText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { demoText } from "#workbench/app/demo/demo.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { lessonListText } from "#classroom/app/lessons/lessons.text.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 
 /** Few nodes, so that a slow page keeps up; the first leader fails after some seconds. */
 const QUICKLY = ["--speed", "3", "--nodes", "3"];

@@ -1,6 +1,6 @@
 /** The everyday uses, which no rule for privacy may make harder. Time passes for real here. */
 import { expect, test } from "@playwright/test";
-import { ExportedRaft } from "../../tests/support/exporter/exported-raft.ts";
+import { ExportedRaft } from "#tests/support/exporter/exported-raft.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
 import { Raftglass } from "../support/raftglass.ts";

@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import { type AddressInfo, type Socket, connect, createServer } from "node:net";
 import { expect, test } from "@playwright/test";
-import { accessText } from "../../src/workbench/app/access/access.text.ts";
-import { ExportedRaft } from "../../tests/support/exporter/exported-raft.ts";
+import { accessText } from "#workbench/app/access/access.text.ts";
+import { ExportedRaft } from "#tests/support/exporter/exported-raft.ts";
 import { Raftglass } from "../support/raftglass.ts";
 
 const token = "0123456789abcdef";

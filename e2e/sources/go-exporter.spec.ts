@@ -1,7 +1,7 @@
 /** The page that a member of a real hashicorp/raft cluster serves. Time passes for real here. */
 import { expect, test } from "@playwright/test";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { ExportedRaft } from "../../tests/support/exporter/exported-raft.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { ExportedRaft } from "#tests/support/exporter/exported-raft.ts";
 import { wrongsOf } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 

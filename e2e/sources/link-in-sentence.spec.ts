@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { copyFile } from "node:fs/promises";
 import { deflateRawSync } from "node:zlib";
-import { accessText } from "../../src/workbench/app/access/access.text.ts";
-import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
-import { sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
+import { accessText } from "#workbench/app/access/access.text.ts";
+import { exerciseText } from "#classroom/app/exercises/exercises.text.ts";
+import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
 import { RUN } from "../support/classroom.ts";
 import { CAPTURE, Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";

@@ -4,7 +4,7 @@ import { Command } from "../support/command.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { httpServer, muteServer } from "../support/servers.ts";
 import { source } from "../support/find.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
 
 test("a token goes to the exporter, and nowhere into the page", async ({
   page,

@@ -1,8 +1,8 @@
 /** The page in the oldest browsers, which Chromium imitates, and where its script doesn't run. */
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { createExporterPage, createReplayPage } from "../../src/workbench/app/share/page-file.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { createExporterPage, createReplayPage } from "#workbench/app/share/page-file.ts";
 import { newerFeatures } from "../../tools/newer-functions.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { FIVE, state } from "../support/wire.ts";

@@ -1,6 +1,6 @@
 /** The buttons play the four stories about clients on the `etcd` of the PATH. */
 import { execFileSync } from "node:child_process";
-import { head, sendRaw, statusIn } from "../../tests/support/server/raw-request.ts";
+import { head, sendRaw, statusIn } from "#tests/support/server/raw-request.ts";
 import { pageServer } from "../support/embedding-page.ts";
 import { Command } from "../support/command.ts";
 import {

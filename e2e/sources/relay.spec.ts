@@ -7,7 +7,7 @@ import { Exporter } from "../support/exporter.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { FIVE, UUIDS, event, node, nodechange, state } from "../support/wire.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 const [ONE = "", TWO = ""] = UUIDS;
 

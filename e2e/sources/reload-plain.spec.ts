@@ -1,11 +1,11 @@
 /** A reload is a reconnection, with an exporter that uses no extension. Time passes for real here. */
 import { readFileSync } from "node:fs";
 import { type Page, test as base, expect } from "@playwright/test";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { parseRecording } from "../../tests/support/core/parse-recording.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 import { Command } from "../support/command.ts";
 import { EmbeddingPage, PAGE } from "../support/embedding-page.ts";
 import { Exporter } from "../support/exporter.ts";

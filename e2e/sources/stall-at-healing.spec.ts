@@ -4,11 +4,11 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "@playwright/test";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import { ExporterStream } from "../../src/workbench/core/stream/merge/exporter-stream.ts";
-import { type Message, encode } from "../../src/viewer/core/protocol/index.ts";
-import { readHost } from "../../tests/support/pfsd-runs.ts";
-import { toldOthersElected } from "../../tests/support/core/wins.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { ExporterStream } from "#workbench/core/stream/merge/exporter-stream.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
+import { readHost } from "#tests/support/pfsd-runs.ts";
+import { toldOthersElected } from "#tests/support/core/wins.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
 import { health } from "../support/find.ts";

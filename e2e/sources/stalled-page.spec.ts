@@ -1,8 +1,8 @@
 /** A page whose thread is blocked says that it is behind. Time passes for real here. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "@playwright/test";
-import { DELAY_TICK_MS } from "../../src/viewer/core/base/index.ts";
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { DELAY_TICK_MS } from "#viewer/core/base/index.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
 import { FIVE, event, heartbeats, node, nodechange } from "../support/wire.ts";

@@ -1,9 +1,9 @@
 /** The token in a real browser: where the page keeps and sends it, and how it asks for one. */
 import type { IncomingMessage } from "node:http";
 import type { Page } from "@playwright/test";
-import { accessText } from "../../src/workbench/app/access/access.text.ts";
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { startStrictExporter } from "../../tests/support/server/strict-exporter.ts";
+import { accessText } from "#workbench/app/access/access.text.ts";
+import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
+import { startStrictExporter } from "#tests/support/server/strict-exporter.ts";
 import { expectAccessible } from "../support/axe.ts";
 import { CAPTURE, Command } from "../support/command.ts";
 import { EmbeddingPage, pageServer } from "../support/embedding-page.ts";
@@ -12,7 +12,7 @@ import { expect, test } from "../support/fixtures.ts";
 import { httpServer } from "../support/servers.ts";
 import { firstMessage } from "../support/first-message.ts";
 import { UUIDS, event } from "../support/wire.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 test.use({ expected: /status of 401/ });
 

@@ -1,7 +1,7 @@
 /** A write on an exporter that uses only the specification: its sentence, replay, link and stop. */
 import type { Page } from "@playwright/test";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
 import { replayed, saved, share } from "../support/saving.ts";

@@ -3,9 +3,9 @@ import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expect } from "./fixtures.ts";
 import type { Raftglass } from "./raftglass.ts";
 import { health, playhead, speedValue } from "./find.ts";
-import { playgroundText } from "../../src/classroom/app/playground/playground.text.ts";
-import { moreText, runText } from "../../src/classroom/app/simulation.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { playgroundText } from "#classroom/app/playground/playground.text.ts";
+import { moreText, runText } from "#classroom/app/simulation.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 
 /** node-1 starts an election and wins it, a write is committed, and the run ends after 20 s. */
 export const RUN =

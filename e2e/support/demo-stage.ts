@@ -1,6 +1,6 @@
 /** The page of `raftglass demo` as a teacher uses it, and the four stories about clients. */
 import { type Locator, type Page, expect } from "@playwright/test";
-import { demoText } from "../../src/workbench/app/demo/demo.text.ts";
+import { demoText } from "#workbench/app/demo/demo.text.ts";
 import { Raftglass } from "./raftglass.ts";
 
 /** On etcd a round of votes takes up to 10 s, and several in a row may be split. */

@@ -1,8 +1,8 @@
 /** Finds elements as users do, by role and name: in the whole page, or in one part of it. */
 import { type FrameLocator, type Locator, type Page } from "@playwright/test";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { statusLineText } from "../../src/workbench/app/ui/status/status-line.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
+import { statusLineText } from "#workbench/app/ui/status/status-line.text.ts";
 
 type Scope = Page | Locator | FrameLocator;
 

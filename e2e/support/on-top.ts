@@ -7,8 +7,8 @@ import { expect, test } from "./fixtures.ts";
 import { NAMES, STATES, nodesOf } from "./page-states.ts";
 import type { Probe } from "./raftglass.ts";
 import type { WireNode } from "./wire.ts";
-import { pictureText } from "../../src/workbench/app/graph/picture.text.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { pictureText } from "#workbench/app/graph/picture.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
 
 declare const window: { readonly raftglass: Probe; scrollTo(x: number, y: number): void };
 

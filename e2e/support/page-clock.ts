@@ -4,8 +4,8 @@
  * only when the test says so, and take no real time.
  */
 import type { BrowserContext, Page } from "@playwright/test";
-import { TURN_END } from "../../src/viewer/app/socket/socket-load.ts";
-import { DELAY_TICK_MS } from "../../src/viewer/core/base/index.ts";
+import { TURN_END } from "#viewer/app/socket/socket-load.ts";
+import { DELAY_TICK_MS } from "#viewer/core/base/index.ts";
 
 /** A wire fades after 2 s, and no source is called quiet before 2.5 s. */
 const HALTS_AFTER_MS = 2_200;

@@ -8,9 +8,9 @@ import type { Exporter } from "./exporter.ts";
 import { playButton } from "./find.ts";
 import type { Raftglass } from "./raftglass.ts";
 import { type WireNode, event, nodechange, state } from "./wire.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
 import { later } from "./page-clock.ts";
 import { withLeader } from "./classroom.ts";
 

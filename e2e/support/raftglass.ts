@@ -2,10 +2,10 @@
  * The page as tests use it: locators for what a user sees, and the probe for positions of nodes.
  */
 import { type Locator, type Page, expect } from "@playwright/test";
-import { alarmsText } from "../../src/workbench/app/incidents/alarms/alarms.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { pictureText } from "../../src/workbench/app/graph/picture.text.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { alarmsText } from "#workbench/app/incidents/alarms/alarms.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { pictureText } from "#workbench/app/graph/picture.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
 import { health, source, summary } from "./find.ts";
 
 /** `window.raftglass`, written down here because these tests know nothing of the page's code. */

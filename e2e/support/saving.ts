@@ -4,8 +4,8 @@ import { inflateRawSync } from "node:zlib";
 import type { BrowserContext, Download, Locator, Page } from "@playwright/test";
 import { expect } from "./fixtures.ts";
 import { Raftglass } from "./raftglass.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
 
 /** The panel that shares. */
 export const sharePanel = (page: Page): Locator =>

@@ -4,8 +4,8 @@ import type { Exporter } from "./exporter.ts";
 import { expect } from "./fixtures.ts";
 import { PageClock, later } from "./page-clock.ts";
 import type { Raftglass } from "./raftglass.ts";
-import { sequenceText } from "../../src/workbench/app/sequence/sequence.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 /** The caption changes its count no more often than this. */
 const COUNT_EVERY_MS = 300;

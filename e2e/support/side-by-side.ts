@@ -2,7 +2,7 @@
 import { type Locator, type Page, expect } from "@playwright/test";
 import { FIVE, UUIDS, event, nodechange, state } from "./wire.ts";
 import { changeSource, source } from "./find.ts";
-import { sideBySideText } from "../../src/workbench/app/compare/side-by-side/side-by-side.text.ts";
+import { sideBySideText } from "#workbench/app/compare/side-by-side/side-by-side.text.ts";
 import type { ClockControls } from "./page-clock.ts";
 
 declare const window: { testClock: ClockControls };

@@ -4,7 +4,7 @@ import type { Exporter } from "./exporter.ts";
 import { expect } from "./fixtures.ts";
 import type { Raftglass } from "./raftglass.ts";
 import { UUIDS, heartbeats, nodechange } from "./wire.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 /** Where its columns of time begin, on a wide page. */

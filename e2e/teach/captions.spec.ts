@@ -4,10 +4,10 @@ import { axeFinds } from "../support/axe.ts";
 import { toOperatorView } from "../support/classroom.ts";
 import { playhead } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { captionText } from "../../src/classroom/app/captions.text.ts";
-import { moreText } from "../../src/classroom/app/simulation.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
+import { captionText } from "#classroom/app/captions.text.ts";
+import { moreText } from "#classroom/app/simulation.text.ts";
 
 const SETUP = "!2,('pace':'classroom'),!!0,'time-out-now',1*";
 /** S1 leads at a caption; a question follows, S1 crashes, and a last caption ends the run. */

@@ -6,13 +6,10 @@ import { LOOKS, axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { replayed } from "../support/saving.ts";
 import { PAGE, SUB_FOLDER, httpServer, staticServer } from "../support/servers.ts";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import {
-  classroomShareText as text,
-  shareText,
-} from "../../src/workbench/app/share/export.text.ts";
-import { lessonListText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { captionText } from "../../src/classroom/app/captions.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { classroomShareText as text, shareText } from "#workbench/app/share/export.text.ts";
+import { lessonListText } from "#classroom/app/lessons/lessons.text.ts";
+import { captionText } from "#classroom/app/captions.text.ts";
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"], expected: /blocked by CORS/ });
 

@@ -1,8 +1,8 @@
 /** Exercises: solved by hand, judged while the run goes on, and judged again from its link. */
-import { clusterText, networkText, serverText } from "../../src/classroom/app/simulation.text.ts";
+import { clusterText, networkText, serverText } from "#classroom/app/simulation.text.ts";
 import type { Page } from "@playwright/test";
-import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
-import { actionText } from "../../src/workbench/app/ui/actions/actions.text.ts";
+import { exerciseText } from "#classroom/app/exercises/exercises.text.ts";
+import { actionText } from "#workbench/app/ui/actions/actions.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { more, moreButton, openGroup, press } from "../support/classroom.ts";
 import { playButton } from "../support/find.ts";

@@ -1,10 +1,10 @@
 /** A teacher's work outlasts a student's press, another panel, a reload and Back. */
 import type { Locator, Page } from "@playwright/test";
-import { headerText } from "../../src/workbench/app/header/header.text.ts";
-import { classroomShareText } from "../../src/workbench/app/share/export.text.ts";
-import { lessonListText, lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { givenText } from "../../src/classroom/app/playground/given/given.text.ts";
-import { captionText } from "../../src/classroom/app/captions.text.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { classroomShareText } from "#workbench/app/share/export.text.ts";
+import { lessonListText, lessonText } from "#classroom/app/lessons/lessons.text.ts";
+import { givenText } from "#classroom/app/playground/given/given.text.ts";
+import { captionText } from "#classroom/app/captions.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { moreButton, openGroup, press } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";

@@ -1,7 +1,7 @@
 /** Pausing a lesson, and its questions and key on a phone with the browser's bars. */
 import { readFileSync, readdirSync } from "node:fs";
-import { clickerText } from "../../src/workbench/app/clicker/clicker.text.ts";
-import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
+import { clickerText } from "#workbench/app/clicker/clicker.text.ts";
+import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 

@@ -1,6 +1,6 @@
 /** Every step of every lesson on small phones and on projectors, and a lesson in a small frame. */
 import type { Page } from "@playwright/test";
-import { LESSONS } from "../../src/classroom/core/lessons/index.ts";
+import { LESSONS } from "#classroom/core/lessons/index.ts";
 import { expect, test } from "../support/fixtures.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });

@@ -4,11 +4,11 @@ import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 import type { Raftglass } from "../support/raftglass.ts";
 import { lessonButton } from "../support/find.ts";
-import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
-import { lessonListText, lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
-import { brokenRulesText } from "../../src/classroom/app/broken-rules.text.ts";
-import { pictureText } from "../../src/classroom/app/picture/picture.text.ts";
+import { exerciseText } from "#classroom/app/exercises/exercises.text.ts";
+import { lessonListText, lessonText } from "#classroom/app/lessons/lessons.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
+import { brokenRulesText } from "#classroom/app/broken-rules.text.ts";
+import { pictureText } from "#classroom/app/picture/picture.text.ts";
 
 const { onward } = lessonText;
 

@@ -2,7 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { axeFinds, expectAccessible } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { ownRaftText as text } from "../../src/classroom/app/own-raft/own-raft.text.ts";
+import { ownRaftText as text } from "#classroom/app/own-raft/own-raft.text.ts";
 import { deflateRawSync } from "node:zlib";
 
 const members = ["S0", "S1", "S2"];

@@ -1,8 +1,8 @@
 /** A student's progress: saved as it is made, safe from going back, and shared by all tabs. */
 import type { Locator, Page } from "@playwright/test";
-import { exerciseText } from "../../src/classroom/app/exercises/exercises.text.ts";
-import { lessonListText, lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { LESSONS } from "../../src/classroom/core/lessons/index.ts";
+import { exerciseText } from "#classroom/app/exercises/exercises.text.ts";
+import { lessonListText, lessonText } from "#classroom/app/lessons/lessons.text.ts";
+import { LESSONS } from "#classroom/core/lessons/index.ts";
 import { axeFinds } from "../support/axe.ts";
 import { playButton } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";

@@ -2,8 +2,8 @@
 import { readFile } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
-import { createExporterPage } from "../../src/workbench/app/share/page-file.ts";
-import { slowMotionText } from "../../src/workbench/app/slow-motion/slow-motion.text.ts";
+import { createExporterPage } from "#workbench/app/share/page-file.ts";
+import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
 

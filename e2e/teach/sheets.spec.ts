@@ -4,8 +4,8 @@ import {
   lessonListText,
   lessonSheetText,
   lessonText,
-} from "../../src/classroom/app/lessons/lessons.text.ts";
-import { startText } from "../../src/workbench/app/start/start.text.ts";
+} from "#classroom/app/lessons/lessons.text.ts";
+import { startText } from "#workbench/app/start/start.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 
 /** In pixels, without the margins of sheet.css. */

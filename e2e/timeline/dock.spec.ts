@@ -2,8 +2,8 @@
 import type { Page } from "@playwright/test";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { timelineText, timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { timelineText, timeText } from "#workbench/app/timeline/time.text.ts";
 
 function dockOf(page: Page) {
   const dock = page.getByRole("region", { name: timeText.label, exact: true });

@@ -4,7 +4,7 @@ import { expect, test } from "../support/fixtures.ts";
 import { UUIDS, event, takeover } from "../support/wire.ts";
 import { listenToBrush, written } from "../support/written.ts";
 import { chooseFromTime, playButton, playhead } from "../support/find.ts";
-import { timelineText } from "../../src/workbench/app/timeline/time.text.ts";
+import { timelineText } from "#workbench/app/timeline/time.text.ts";
 import { later } from "../support/page-clock.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;

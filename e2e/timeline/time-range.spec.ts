@@ -5,10 +5,10 @@ import { saved, share, sharePanel } from "../support/saving.ts";
 import { UUIDS, event, node, nodechange, takeover, heartbeats } from "../support/wire.ts";
 import { changeSource, source } from "../support/find.ts";
 import { later, PageClock } from "../support/page-clock.ts";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { shareText } from "../../src/workbench/app/share/export.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { timelineText, timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { shareText } from "#workbench/app/share/export.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { timelineText, timeText } from "#workbench/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true });
 

@@ -4,9 +4,9 @@ import { expect, test } from "../support/fixtures.ts";
 import { UUIDS, event, heartbeats, node, nodechange } from "../support/wire.ts";
 import { playhead, speedValue } from "../support/find.ts";
 import { later } from "../support/page-clock.ts";
-import { incidentsText } from "../../src/workbench/app/incidents/incidents.text.ts";
-import { timeText } from "../../src/workbench/app/timeline/time.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
+import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
+import { timeText } from "#workbench/app/timeline/time.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 const button = (name: string) => ({ name, exact: true }) as const;

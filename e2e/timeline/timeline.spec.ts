@@ -2,7 +2,7 @@
 import { expect, test } from "../support/fixtures.ts";
 import { SOON, watched, whileClockRuns } from "../support/timeline.ts";
 import { node, nodechange } from "../support/wire.ts";
-import { timelineText, timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { timelineText, timeText } from "#workbench/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true, sinceStart: true });
 

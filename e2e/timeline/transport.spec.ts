@@ -3,9 +3,9 @@ import type { Locator, Page } from "@playwright/test";
 import { chooseFromTime, playButton, playhead } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { FIVE, state } from "../support/wire.ts";
-import { captureText } from "../../src/workbench/app/capture/capture.text.ts";
-import { pageText } from "../../src/workbench/app/ui/page.text.ts";
-import { timelineText, timeText } from "../../src/workbench/app/timeline/time.text.ts";
+import { captureText } from "#workbench/app/capture/capture.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { timelineText, timeText } from "#workbench/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true });
 

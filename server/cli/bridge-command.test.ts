@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { stoppedServer } from "../../tests/support/server/stopped-server.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { stoppedServer } from "#tests/support/server/stopped-server.ts";
 
 describe("record --bridge", () => {
   it("has the options of every bridge, and of a recording", async () => {

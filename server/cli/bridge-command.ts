@@ -1,6 +1,6 @@
 /** Declares the commands that watch a real cluster: `bridge KIND` and `record --bridge KIND`. */
 import { Command, Option } from "commander";
-import { ok } from "../../src/viewer/core/base/index.ts";
+import { ok } from "#viewer/core/base/index.ts";
 import type { RecordFlags } from "../commands/record.ts";
 import type { PageFlags } from "../commands/serve-page.ts";
 import type { CommandContext, ExitCode, Io } from "../shared/io.ts";

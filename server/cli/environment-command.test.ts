@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { EnvironmentCommand } from "./environment-command.ts";
 import { port } from "../shared/option-parsers.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { runCommand, startCommand } from "#tests/support/server/run-command.ts";
 
 /** The options of a command, given these words and that environment. */
 function flagsOf(

@@ -3,12 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
 import { WebSocketServer } from "ws";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import type { EnvironmentCommand } from "./environment-command.ts";
 import { createProgram } from "./program.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { stoppedServer } from "../../tests/support/server/stopped-server.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { stoppedServer } from "#tests/support/server/stopped-server.ts";
 
 const REFERENCE = new URL("../../docs/reference/", import.meta.url);
 const COMMANDS_PAGE = readFileSync(new URL("commands.md", REFERENCE), "utf8");

@@ -5,10 +5,10 @@ import {
   runCommand,
   startCommand,
   unwrapped,
-} from "../../tests/support/server/run-command.ts";
-import { startStrictExporter } from "../../tests/support/server/strict-exporter.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { watch } from "../../tests/support/server/test-viewer.ts";
+} from "#tests/support/server/run-command.ts";
+import { startStrictExporter } from "#tests/support/server/strict-exporter.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { watch } from "#tests/support/server/test-viewer.ts";
 
 const PORTS = ["--port=0", "--export-port=0"];
 const FIXED = "a-fixed-token-0123456789";

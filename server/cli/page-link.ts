@@ -9,8 +9,8 @@ import {
   TOKEN_PARAMETER,
   joinAddresses,
   splitAddresses,
-} from "../../src/viewer/core/base/index.ts";
-import { PAST_PARAMETER, RELAY_PARAMETER } from "../../src/viewer/core/relay/index.ts";
+} from "#viewer/core/base/index.ts";
+import { PAST_PARAMETER, RELAY_PARAMETER } from "#viewer/core/relay/index.ts";
 import { withExporterToken, withholdTokenFrom } from "../exporter/exporter-token.ts";
 import { isLoopbackHost } from "../http/address.ts";
 

@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { listen } from "../http/listen.ts";
 import { installHint } from "../shared/help.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { stoppedServer } from "../../tests/support/server/stopped-server.ts";
-import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
-import { factsAt } from "../../tests/support/server/printed-link.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { stoppedServer } from "#tests/support/server/stopped-server.ts";
+import { tryToWatch, watch } from "#tests/support/server/test-viewer.ts";
+import { factsAt } from "#tests/support/server/printed-link.ts";
 
 /** A port that is taken while the test runs. */
 async function takenPort(): Promise<number> {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { FAULTS } from "../../src/classroom/core/raft/index.ts";
-import { MAX_NODES as MOST_SIMULATED } from "../../src/classroom/core/simulation/index.ts";
+import { FAULTS } from "#classroom/core/raft/index.ts";
+import { MAX_NODES as MOST_SIMULATED } from "#classroom/core/simulation/index.ts";
 import { fromGoFlags } from "./simulation-commands.ts";
 import { MAX_NODES_OPTION } from "../shared/option-parsers.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { watch } from "../../tests/support/server/test-viewer.ts";
-import { factsAt } from "../../tests/support/server/printed-link.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { watch } from "#tests/support/server/test-viewer.ts";
+import { factsAt } from "#tests/support/server/printed-link.ts";
 
 const pageFolder = (): Promise<string> => folderOf({ "index.html": "<html><head></head></html>" });
 

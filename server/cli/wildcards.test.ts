@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import { expandWildcards } from "./wildcards.ts";
 
 const WIN = "2026-03-10T09:00:00Z I | raft: a1000000000000a1 became leader at term 2\n";

@@ -1,7 +1,7 @@
 /** Lines that may turn out to be either a Raft program's output or a log. */
-import { START, countOf } from "../../src/viewer/core/base/index.ts";
-import { ORIGIN_FRAME } from "../../src/viewer/core/protocol/index.ts";
-import type { Past } from "../../src/viewer/core/relay/index.ts";
+import { START, countOf } from "#viewer/core/base/index.ts";
+import { ORIGIN_FRAME } from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 import { LiveLogs } from "../diagnosis/live/live-logs.ts";
 import type { LiveLines } from "../exporter/live-exporter.ts";
 import { PrintedLines } from "../classroom/printed/printed-lines.ts";

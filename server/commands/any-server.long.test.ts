@@ -8,15 +8,15 @@ import {
   runCommand,
   startCommand,
   unwrapped,
-} from "../../tests/support/server/run-command.ts";
+} from "#tests/support/server/run-command.ts";
 import {
   REFUSALS,
   type StrictOptions,
   hasNoQuery,
   hasOwnOrigin,
   startStrictExporter,
-} from "../../tests/support/server/strict-exporter.ts";
-import { watch } from "../../tests/support/server/test-viewer.ts";
+} from "#tests/support/server/strict-exporter.ts";
+import { watch } from "#tests/support/server/test-viewer.ts";
 
 async function start(options: StrictOptions) {
   const exporter = await startStrictExporter(options);

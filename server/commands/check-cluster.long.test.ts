@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { type FakeExporter, fakeExporter } from "../../tests/support/server/fake-exporter.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
+import { type FakeExporter, fakeExporter } from "#tests/support/server/fake-exporter.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
 
 /** The exporter of one of three daemons, which sends its state and then `frames`. */
 function daemon(own: string, ...frames: readonly string[]): Promise<FakeExporter> {

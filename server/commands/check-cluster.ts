@@ -1,7 +1,7 @@
 /** `raftglass check` of several exporters: each one's frames, and Raft's rules across all of them. */
-import { type CheckReport, StreamCheck } from "../../src/classroom/core/check/index.ts";
-import { type Instant, type Result, fail, instant, ok } from "../../src/viewer/core/base/index.ts";
-import type { Frame } from "../../src/viewer/core/protocol/index.ts";
+import { type CheckReport, StreamCheck } from "#classroom/core/check/index.ts";
+import { type Instant, type Result, fail, instant, ok } from "#viewer/core/base/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
 import { failureText } from "../diagnosis/sources/listen.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { ClusterClient } from "../exporter/cluster-client.ts";

@@ -1,7 +1,7 @@
 /** Adds the remarks on an exporter's fields to the report of `raftglass check`. */
-import type { CheckReport, CheckResult } from "../../src/classroom/core/check/index.ts";
-import { type Instant, instant } from "../../src/viewer/core/base/index.ts";
-import type { Frame } from "../../src/viewer/core/protocol/index.ts";
+import type { CheckReport, CheckResult } from "#classroom/core/check/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
 import { FieldCheck } from "../field-check/field-check.ts";
 import { MissingStates } from "../field-check/missing-states.ts";
 import { UnreadDetails } from "../field-check/unread-details.ts";

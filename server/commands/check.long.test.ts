@@ -5,10 +5,10 @@ import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { stoppedServer } from "../../tests/support/server/stopped-server.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { startRefusingServer } from "#tests/support/server/refusing-server.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { stoppedServer } from "#tests/support/server/stopped-server.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 
 const START_STATE = JSON.stringify({
   type: "state",

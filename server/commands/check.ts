@@ -7,17 +7,17 @@ import {
   instant,
   listOf,
   ok,
-} from "../../src/viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import {
   type CheckReport,
   type CheckedTest,
   StreamCheck,
   findingLines,
   proofLines,
-} from "../../src/classroom/core/check/index.ts";
-import { RAFT_PAPER } from "../../src/workbench/core/history/detect/violation.ts";
-import type { Frame } from "../../src/viewer/core/protocol/index.ts";
-import type { RecordingEntry } from "../../src/workbench/core/stream/recording/index.ts";
+} from "#classroom/core/check/index.ts";
+import { RAFT_PAPER } from "#workbench/core/history/detect/violation.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
+import type { RecordingEntry } from "#workbench/core/stream/recording/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { baseUrlOf } from "../exporter/connection-problem.ts";
 import { connectToExporter } from "../exporter/exporter-client.ts";

@@ -1,5 +1,5 @@
 /** `raftglass demo`: serves the page and a simulated cluster whose leader fails now and then. */
-import { countOf, ok } from "../../src/viewer/core/base/index.ts";
+import { countOf, ok } from "#viewer/core/base/index.ts";
 import type { ExitCode, Installation, Io } from "../shared/io.ts";
 import {
   type SimulatedClusterFlags,

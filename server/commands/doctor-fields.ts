@@ -1,5 +1,5 @@
 /** The doctor's remarks on an exporter's fields: first the mistakes, then what it could add. */
-import { decode } from "../../src/viewer/core/protocol/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import type { ExporterProbe } from "../exporter/exporter-probe.ts";
 import { absentFields } from "../field-check/absent-fields.ts";
 import { FieldCheck } from "../field-check/field-check.ts";

@@ -2,7 +2,7 @@
 import { lookup } from "node:dns/promises";
 import { type Socket, connect, isIP } from "node:net";
 import { connect as connectTls } from "node:tls";
-import { countOf, displayText } from "../../src/viewer/core/base/index.ts";
+import { countOf, displayText } from "#viewer/core/base/index.ts";
 import { certificateAdvice, connectionProblemOf } from "../exporter/connection-problem.ts";
 import type { DoctorStep } from "./doctor-step.ts";
 

@@ -1,6 +1,6 @@
 /** The doctor's step that connects as the page does: with its Origin and its query. */
-import { decode } from "../../src/viewer/core/protocol/index.ts";
-import { readPast, shellAddress } from "../../src/viewer/core/relay/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { readPast, shellAddress } from "#viewer/core/relay/index.ts";
 import { testPageAccess } from "../exporter/page-access.ts";
 import { HOST, PAGE_PORT } from "../http/address.ts";
 import type { DoctorStep } from "./doctor-step.ts";

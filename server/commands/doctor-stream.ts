@@ -1,12 +1,7 @@
 /** The doctor's steps over a WebSocket: the first frame, the dialect, pings and other clients. */
-import {
-  countOf,
-  displayText,
-  duration,
-  formatDuration,
-} from "../../src/viewer/core/base/index.ts";
-import { type Message, decode } from "../../src/viewer/core/protocol/index.ts";
-import { closeAdvice } from "../../src/viewer/core/relay/index.ts";
+import { countOf, displayText, duration, formatDuration } from "#viewer/core/base/index.ts";
+import { type Message, decode } from "#viewer/core/protocol/index.ts";
+import { closeAdvice } from "#viewer/core/relay/index.ts";
 import { closeProblem } from "../exporter/connection-problem.ts";
 import { type ExporterProbe, type ProbeResult, openProbe } from "../exporter/exporter-probe.ts";
 import type { DoctorStep } from "./doctor-step.ts";

@@ -2,9 +2,9 @@ import { createServer } from "node:http";
 import { createServer as createTcpServer } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
-import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { takeOverSystemClock } from "#tests/support/server/manual-clock.ts";
+import { startRefusingServer } from "#tests/support/server/refusing-server.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
 import { withLogAdvice } from "./doctor.ts";
 
 interface Exporter {

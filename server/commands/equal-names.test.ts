@@ -1,7 +1,7 @@
 /** The commands tell members with equal names apart. */
 import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { runCommand } from "../../tests/support/server/run-command.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
 
 function nodesOf(...states: string[]): object[] {
   return states.map((state, n) => ({

@@ -2,9 +2,9 @@
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { readRun } from "../../tests/support/server/exporter-runs.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { pattern, winSource } from "../../tests/support/core/wins.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
 
 /** Each of its leaders was killed, frozen or cut off, or deposed by a member that came back. */
 const NO_CHURN = pattern`^Healthy(?!.*leader change)${winSource(".*", { term: 28 })}`;

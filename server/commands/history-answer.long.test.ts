@@ -3,10 +3,10 @@ import { readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
-import { runCommand, unwrapped } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { ANY_NUMBER, pattern, winSource } from "../../tests/support/core/wins.ts";
+import { etcdLine } from "#tests/support/app/logs-fixture.ts";
+import { runCommand, unwrapped } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { ANY_NUMBER, pattern, winSource } from "#tests/support/core/wins.ts";
 
 const outage = (name: string): string =>
   fileURLToPath(new URL(`../../tests/fixtures/logs/outages/${name}`, import.meta.url));

@@ -3,9 +3,9 @@ import { readFileSync, readdirSync, symlinkSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { needsSymlinks } from "../../tests/support/server/platform.ts";
-import { runCommand, unwrapped } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { needsSymlinks } from "#tests/support/server/platform.ts";
+import { runCommand, unwrapped } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 
 const LOGS = fileURLToPath(new URL("../../tests/fixtures/logs", import.meta.url));
 const ETCD = join(LOGS, "etcd-3.5-json");

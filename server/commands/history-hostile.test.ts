@@ -1,9 +1,9 @@
 /** Names, paths, addresses and lines from outside stay text in the terminal and in the report. */
 import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { etcdLine } from "#tests/support/app/logs-fixture.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 
 /** Each has `EVIL` where Markdown, a terminal or a shell would give it a meaning. */
 const HOSTILE = [

@@ -7,12 +7,12 @@ import { fileURLToPath } from "node:url";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
-import { runCommand, startCommand, unwrapped } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { keepAlive } from "../../tests/support/core/messages.ts";
-import { encode } from "../../src/viewer/core/protocol/index.ts";
-import { toldHandover, toldWin } from "../../tests/support/core/wins.ts";
+import { startRefusingServer } from "#tests/support/server/refusing-server.ts";
+import { runCommand, startCommand, unwrapped } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { keepAlive } from "#tests/support/core/messages.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { toldHandover, toldWin } from "#tests/support/core/wins.ts";
 
 const ETCD = fileURLToPath(new URL("../../tests/fixtures/logs/etcd-3.5-json", import.meta.url));
 const HEADER = `{"format":"raftglass-recording","version":1,"start":${Date.UTC(2026, 0, 5, 10)}}\n`;

@@ -1,8 +1,8 @@
 /** Large clusters get an answer, or a refusal that names the limit. */
 import { expect, it } from "vitest";
-import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { etcdLine } from "#tests/support/app/logs-fixture.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 
 const SLOW = { timeout: 240_000 };
 const idOf = (member: number): string => `a1${member.toString(16).padStart(14, "0")}`;

@@ -1,9 +1,9 @@
 /** The partitions in the history of recordings. */
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { encode } from "../../src/viewer/core/protocol/index.ts";
-import { readRun } from "../../tests/support/server/exporter-runs.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
 
 async function historyOf(text: string) {
   const input = Readable.from([Buffer.from(text)]);

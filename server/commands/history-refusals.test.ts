@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { fail } from "../../src/viewer/core/base/index.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { fail } from "#viewer/core/base/index.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import { EXIT } from "../shared/io.ts";
 import { type HistoryUse, withHistory } from "./history.ts";
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { runCommand } from "../../tests/support/server/run-command.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
 
 const SAMPLE = new URL("../../tests/fixtures/released/0.1.0-c/export.csv", import.meta.url);
 const ROWS = readFileSync(SAMPLE, "utf8").replace(/.*\r?\n/, "");

@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 
 const SAMPLES = fileURLToPath(new URL("../../tests/fixtures/logs/", import.meta.url));
 

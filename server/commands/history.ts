@@ -20,8 +20,8 @@ import {
   warningLines,
   warningsMarkdown,
   warningsOf,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { type Result, displayText, duration, fail, ok } from "../../src/viewer/core/base/index.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { type Result, displayText, duration, fail, ok } from "#viewer/core/base/index.ts";
 import {
   type LogHistory,
   type ReadLogs,
@@ -29,9 +29,9 @@ import {
   historyOf,
   recordingParts,
   wholeHistoryOf,
-} from "../../src/diagnosis/core/logs/index.ts";
-import { sourceFreshness } from "../../src/workbench/core/stream/failure-detector/index.ts";
-import { CutNames, shareRecording } from "../../src/workbench/core/stream/sharing/index.ts";
+} from "#diagnosis/core/logs/index.ts";
+import { sourceFreshness } from "#workbench/core/stream/failure-detector/index.ts";
+import { CutNames, shareRecording } from "#workbench/core/stream/sharing/index.ts";
 import type { HistoryForms } from "../diagnosis/answer/history-forms.ts";
 import { jsonParts, logsJson, recordingJson } from "../diagnosis/answer/history-json.ts";
 import { type ListenFailure, listenToExporters } from "../diagnosis/sources/listen.ts";

@@ -1,11 +1,11 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
-import { EXERCISES, Judge, startOf } from "../../src/classroom/core/exercises/index.ts";
-import { solve } from "../../tests/support/core/exercise-solutions.ts";
-import { type Action, type Run, encodeRun } from "../../src/classroom/core/simulation/index.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { EXERCISES, Judge, startOf } from "#classroom/core/exercises/index.ts";
+import { solve } from "#tests/support/core/exercise-solutions.ts";
+import { type Action, type Run, encodeRun } from "#classroom/core/simulation/index.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 
 const PAGE = "https://raft.example/page/?theme=dark#exercise=";
 

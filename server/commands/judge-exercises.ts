@@ -2,16 +2,16 @@
 import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
-import { type Result, fail, groupBy, listOf, ok } from "../../src/viewer/core/base/index.ts";
-import { decodeText } from "../../src/workbench/core/inputs/index.ts";
+import { type Result, fail, groupBy, listOf, ok } from "#viewer/core/base/index.ts";
+import { decodeText } from "#workbench/core/inputs/index.ts";
 import {
   EXERCISES,
   Judge,
   type ExerciseResult,
   allows,
   refusalOf,
-} from "../../src/classroom/core/exercises/index.ts";
-import { type Run, decodeRun, inMilliseconds } from "../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/exercises/index.ts";
+import { type Run, decodeRun, inMilliseconds } from "#classroom/core/simulation/index.ts";
 import { type HandIn, readHandIns } from "../classroom/marking/hand-ins.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 

@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { etcdLine } from "#tests/support/app/logs-fixture.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 
 it.each(["consul", "consul-json", "etcd-3.5-json", "nomad", "vault"])(
   "the recording of %s lists the leaders of its logs, with their terms",

@@ -1,8 +1,8 @@
 /** Opens files, folders and stdin as the page does: as logs, or as one recording of any size. */
 import { relative } from "node:path";
-import { reportOfLogs, statusToKeep } from "../../src/diagnosis/core/answer/index.ts";
-import { type Result, fail, ok } from "../../src/viewer/core/base/index.ts";
-import { InputError, openInputs } from "../../src/workbench/core/inputs/index.ts";
+import { reportOfLogs, statusToKeep } from "#diagnosis/core/answer/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
+import { InputError, openInputs } from "#workbench/core/inputs/index.ts";
 import {
   ReadAhead,
   historyOf,
@@ -10,8 +10,8 @@ import {
   readLogs,
   recordingParts,
   wholeHistoryOf,
-} from "../../src/diagnosis/core/logs/index.ts";
-import { TEXT_FORMATS } from "../../src/shell/text-formats.ts";
+} from "#diagnosis/core/logs/index.ts";
+import { TEXT_FORMATS } from "#shell/text-formats.ts";
 import type { FilesFailure, OpenedFiles } from "../diagnosis/sources/opened-files.ts";
 import {
   type FileOptions,

@@ -1,9 +1,9 @@
 /** What a viewer sees of `raftglass pfsd` with the quirks of pfsd's own exporter. */
 import { describe, expect, it } from "vitest";
-import { type Message, decode } from "../../src/viewer/core/protocol/index.ts";
-import { addressIn, startCommand } from "../../tests/support/server/run-command.ts";
-import { type TestViewer, tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
-import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
+import { type Message, decode } from "#viewer/core/protocol/index.ts";
+import { addressIn, startCommand } from "#tests/support/server/run-command.ts";
+import { type TestViewer, tryToWatch, watch } from "#tests/support/server/test-viewer.ts";
+import { takeOverSystemClock } from "#tests/support/server/manual-clock.ts";
 
 async function startPfsd(...options: readonly string[]): Promise<string> {
   takeOverSystemClock().run();

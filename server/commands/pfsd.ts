@@ -1,8 +1,8 @@
 /**
  * `raftglass pfsd`: imitates pfsd, the daemon that defined the Export API, and takes its options.
  */
-import { countOf } from "../../src/viewer/core/base/index.ts";
-import { createWorld } from "../../src/classroom/core/simulation/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
+import { createWorld } from "#classroom/core/simulation/index.ts";
 import { GOING_AWAY, NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { systemClock } from "../shared/clock.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";

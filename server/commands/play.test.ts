@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { startCommand } from "../../tests/support/server/run-command.ts";
+import { startCommand } from "#tests/support/server/run-command.ts";
 
 describe("raftglass play -", () => {
   it("plays what stdin brings", async () => {

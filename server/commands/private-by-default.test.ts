@@ -4,12 +4,12 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { fakeMember, joinFakes } from "../../tests/support/bridge/fake-etcd.ts";
-import { factsAt, fetchWithToken, tokenIn } from "../../tests/support/server/printed-link.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { startStrictExporter } from "../../tests/support/server/strict-exporter.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
+import { fakeMember, joinFakes } from "#tests/support/bridge/fake-etcd.ts";
+import { factsAt, fetchWithToken, tokenIn } from "#tests/support/server/printed-link.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { startStrictExporter } from "#tests/support/server/strict-exporter.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { tryToWatch, watch } from "#tests/support/server/test-viewer.ts";
 
 const PORTS = ["--port=0", "--export-port=0"];
 const CAPTURE = "recordings/five-nodes-three-crashes.ndjson";

@@ -3,17 +3,13 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it, onTestFinished, test } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import {
-  LINE,
-  createLineWriter,
-  headerLine,
-} from "../../src/workbench/core/stream/recording/index.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
-import { parseRecording } from "../../tests/support/core/parse-recording.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { LINE, createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { startRefusingServer } from "#tests/support/server/refusing-server.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { takeOverSystemClock } from "#tests/support/server/manual-clock.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 
 const CAPTURE = fileURLToPath(
   new URL("../../public/recordings/five-nodes-three-crashes.ndjson", import.meta.url),

@@ -1,5 +1,5 @@
 /** `raftglass record`: records the exporters of a cluster to a file. */
-import { type Result, countOf, ok, splitAddresses } from "../../src/viewer/core/base/index.ts";
+import { type Result, countOf, ok, splitAddresses } from "#viewer/core/base/index.ts";
 import { ClusterClient } from "../exporter/cluster-client.ts";
 import { baseUrlOf } from "../exporter/connection-problem.ts";
 import {

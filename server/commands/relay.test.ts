@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { fakeExporter } from "../../tests/support/server/fake-exporter.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { watch } from "../../tests/support/server/test-viewer.ts";
-import { factsAt } from "../../tests/support/server/printed-link.ts";
+import { fakeExporter } from "#tests/support/server/fake-exporter.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { watch } from "#tests/support/server/test-viewer.ts";
+import { factsAt } from "#tests/support/server/printed-link.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
 const ANY_PORTS = ["--port", "0", "--export-port", "0"];

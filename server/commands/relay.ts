@@ -1,6 +1,6 @@
 /** `raftglass relay`: serves the page, and one exporter's stream to many viewers. */
-import { ok, splitAddresses } from "../../src/viewer/core/base/index.ts";
-import { RELAY_PARAMETER } from "../../src/viewer/core/relay/index.ts";
+import { ok, splitAddresses } from "#viewer/core/base/index.ts";
+import { RELAY_PARAMETER } from "#viewer/core/relay/index.ts";
 import { hostInUrl, isLoopbackHost, hideSecrets } from "../http/address.ts";
 import { EXIT, type ExitCode, type Io } from "../shared/io.ts";
 import { type PageFlags, servePage } from "./serve-page.ts";

@@ -5,9 +5,9 @@ import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { inflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { KINDS } from "../../src/workbench/core/problems/index.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { visibleNamesIn } from "../../tests/support/server/visible-names.ts";
+import { KINDS } from "#workbench/core/problems/index.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { visibleNamesIn } from "#tests/support/server/visible-names.ts";
 
 const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/0.1.0-c/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");

@@ -1,7 +1,7 @@
 /** Opens the samples in tests/fixtures/released/0.7.0. No sentence or inferred time is compared. */
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { runCommand } from "../../tests/support/server/run-command.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
 
 const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/0.7.0/", import.meta.url));
 

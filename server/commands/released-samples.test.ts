@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { inflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { createTrace, decodeRun, replay } from "../../src/classroom/core/simulation/index.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
+import { createTrace, decodeRun, replay } from "#classroom/core/simulation/index.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
 
 const FOLDER = "tests/fixtures/released/";
 

@@ -4,17 +4,12 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inflateRawSync } from "node:zlib";
 import { describe, expect, it, test } from "vitest";
-import { LESSONS } from "../../src/classroom/core/lessons/index.ts";
-import { FAULTS } from "../../src/classroom/core/raft/index.ts";
-import {
-  createTrace,
-  decodeRun,
-  encodeRun,
-  replay,
-} from "../../src/classroom/core/simulation/index.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { checkText } from "../../tests/support/core/check-fixture.ts";
+import { LESSONS } from "#classroom/core/lessons/index.ts";
+import { FAULTS } from "#classroom/core/raft/index.ts";
+import { createTrace, decodeRun, encodeRun, replay } from "#classroom/core/simulation/index.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { checkText } from "#tests/support/core/check-fixture.ts";
 
 const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/0.1.0-a/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");

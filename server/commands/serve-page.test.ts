@@ -1,14 +1,14 @@
 import { createServer } from "node:net";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { fail, ok } from "../../src/viewer/core/base/index.ts";
-import { addressIn } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { fail, ok } from "#viewer/core/base/index.ts";
+import { addressIn } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import type { LocalExporter } from "../exporter/local-exporter.ts";
 import { TOKEN_VARIABLE } from "../http/access-guard.ts";
 import { listen } from "../http/listen.ts";
 import { EXIT } from "../shared/io.ts";
 import { type OpenLocalExporter, type PageFlags, servePage } from "./serve-page.ts";
-import { factsAt, fetchWithToken } from "../../tests/support/server/printed-link.ts";
+import { factsAt, fetchWithToken } from "#tests/support/server/printed-link.ts";
 
 const HOST = "127.0.0.1";
 const FLAGS = { host: HOST, allowHost: [], allowOrigin: [], token: true, port: 0, exportPort: 0 };

@@ -4,7 +4,7 @@ import {
   type ServerFacts,
   joinAddresses,
   splitAddresses,
-} from "../../src/viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import { GOING_AWAY } from "../exporter/close-codes.ts";
 import { withoutSecrets } from "../exporter/exporter-token.ts";
 import type { LocalExporter } from "../exporter/local-exporter.ts";

@@ -1,6 +1,6 @@
 /** `raftglass serve`: serves the page, and plays the bundled capture if no exporter is named. */
 import { join } from "node:path";
-import { ok } from "../../src/viewer/core/base/index.ts";
+import { ok } from "#viewer/core/base/index.ts";
 import type { ExitCode, Io } from "../shared/io.ts";
 import { openRecordingExporter } from "../recording/recording-exporter.ts";
 import { openBytes } from "./open-files.ts";

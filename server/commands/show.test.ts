@@ -2,11 +2,11 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { readPast } from "../../src/viewer/core/relay/index.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { watch } from "../../tests/support/server/test-viewer.ts";
-import { factsAt, fetchWithToken, tokenIn } from "../../tests/support/server/printed-link.ts";
+import { readPast } from "#viewer/core/relay/index.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { watch } from "#tests/support/server/test-viewer.ts";
+import { factsAt, fetchWithToken, tokenIn } from "#tests/support/server/printed-link.ts";
 
 const PORTS = ["--port", "0", "--export-port", "0"];
 const PAGE = { "index.html": "<head></head>" };

@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import { Socket } from "node:net";
 import { devNull } from "node:os";
 import { basename, resolve, sep } from "node:path";
-import { OPENED_PATH, displayText, ok, joinAddresses } from "../../src/viewer/core/base/index.ts";
-import { PieceDecoder, encodingRefusal, isArchive } from "../../src/workbench/core/inputs/index.ts";
-import { PAST_PARAMETER } from "../../src/viewer/core/relay/index.ts";
+import { OPENED_PATH, displayText, ok, joinAddresses } from "#viewer/core/base/index.ts";
+import { PieceDecoder, encodingRefusal, isArchive } from "#workbench/core/inputs/index.ts";
+import { PAST_PARAMETER } from "#viewer/core/relay/index.ts";
 import {
   type FollowTarget,
   followFiles,

@@ -1,8 +1,8 @@
 /** `raftglass sim`: simulates a cluster without a page, and checks Raft's properties. */
 import { setImmediate } from "node:timers/promises";
-import { countOf } from "../../src/viewer/core/base/index.ts";
-import type { SimulatedViolation } from "../../src/classroom/core/invariants/index.ts";
-import { FAULTS } from "../../src/classroom/core/raft/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
+import type { SimulatedViolation } from "#classroom/core/invariants/index.ts";
+import { FAULTS } from "#classroom/core/raft/index.ts";
 import {
   NEVER,
   PropertyMonitor,
@@ -14,7 +14,7 @@ import {
   createWorld,
   encodeRun,
   inMilliseconds,
-} from "../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import { type SimulatedClusterFlags, faultySetup } from "../classroom/simulation/cluster-setup.ts";
 import { judgeExercises } from "./judge-exercises.ts";

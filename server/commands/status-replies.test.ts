@@ -1,9 +1,9 @@
 /** What `status --json` says of an exporter that reports only roles, calls and replies. */
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { headerLine } from "../../src/workbench/core/stream/recording/index.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { headerLine } from "#workbench/core/stream/recording/index.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 
 const FOLLOWERS = ["b", "c", "d", "e"];
 

@@ -6,8 +6,8 @@ import { gzipSync } from "node:zlib";
 import { Readable } from "node:stream";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { runCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import { LiveLogs } from "../diagnosis/live/live-logs.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';

@@ -2,12 +2,12 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { answerAs } from "../../tests/support/bridge/fake-nats.ts";
-import { fakeServer } from "../../tests/support/bridge/fake-server.ts";
-import { NAMES, fakes } from "../../tests/support/bridge/nats-group-fixture.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { visibleNamesIn } from "../../tests/support/server/visible-names.ts";
+import { answerAs } from "#tests/support/bridge/fake-nats.ts";
+import { fakeServer } from "#tests/support/bridge/fake-server.ts";
+import { NAMES, fakes } from "#tests/support/bridge/nats-group-fixture.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { visibleNamesIn } from "#tests/support/server/visible-names.ts";
 
 const CASES = fileURLToPath(new URL("../../tests/scoreboard/corpus/inference", import.meta.url));
 const piped = (text: string, ...words: string[]) =>

@@ -6,11 +6,11 @@ import {
   placeText,
   withoutFolders,
   withoutFoldersOf,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { capital, countOf, displayText, listOf } from "../../src/viewer/core/base/index.ts";
-import { addLogText } from "../../src/workbench/core/problems/index.ts";
-import type { Evidence, NextStep, Problem } from "../../src/viewer/core/protocol/index.ts";
-import { withoutQuotes } from "../../src/workbench/core/stream/sharing/index.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { capital, countOf, displayText, listOf } from "#viewer/core/base/index.ts";
+import { addLogText } from "#workbench/core/problems/index.ts";
+import type { Evidence, NextStep, Problem } from "#viewer/core/protocol/index.ts";
+import { withoutQuotes } from "#workbench/core/stream/sharing/index.ts";
 import {
   type HistoryFlags,
   type HistoryUse,

@@ -1,11 +1,11 @@
 /** What the commands do if their default ports are taken. */
 import { createServer } from "node:net";
 import { afterAll, expect, it, vi } from "vitest";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import { createProgram } from "../cli/program.ts";
 import { listen } from "../http/listen.ts";
-import { factsAt } from "../../tests/support/server/printed-link.ts";
+import { factsAt } from "#tests/support/server/printed-link.ts";
 
 const onConnection = vi.fn<() => void>();
 

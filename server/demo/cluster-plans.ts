@@ -1,6 +1,6 @@
 /** Plans the buttons that act on the whole cluster, for which the demo chooses the members. */
-import { majorityOf } from "../../src/viewer/core/cluster/index.ts";
-import type { DemoAction, RetryAction, StoryAction } from "../../src/viewer/core/protocol/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
+import type { DemoAction, RetryAction, StoryAction } from "#viewer/core/protocol/index.ts";
 import { isWhole } from "./demo-network.ts";
 import {
   type DemoCluster,

@@ -2,7 +2,7 @@
  * Turns the demo's buttons into steps, for a simulated or a real cluster. The first press of a
  * button ends the script, and so does “Wait for clicker”.
  */
-import type { DemoChoices, DemoCommand } from "../../src/viewer/core/protocol/index.ts";
+import type { DemoChoices, DemoCommand } from "#viewer/core/protocol/index.ts";
 import { DEMO_ACTIONS, MEMBER_ACTIONS, STORY_ACTIONS } from "../http/demo-command.ts";
 import type { DemoControls } from "../http/demo-requests.ts";
 import { clusterPlan, retryPlan } from "./cluster-plans.ts";

@@ -1,5 +1,5 @@
 /** What the demo does when left alone: slow writes, and one failure at a time, for ever. */
-import { majorityOf } from "../../src/viewer/core/cluster/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
 import type { Audience } from "./audience.ts";
 import type { DemoNetwork, NetworkStep } from "./demo-network.ts";
 

@@ -1,5 +1,5 @@
 /** Plans the buttons that act on one member or one link. */
-import type { MemberAction } from "../../src/viewer/core/protocol/index.ts";
+import type { MemberAction } from "#viewer/core/protocol/index.ts";
 import { type NetworkStep, areLinked, hasOwnCut, networkAfter } from "./demo-network.ts";
 import { DEMO_KEY, type DemoCluster, type DemoMember } from "./demo-script.ts";
 import {

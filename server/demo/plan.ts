@@ -1,5 +1,5 @@
 /** What a button would do to the demo's cluster, and a sentence that describes it. */
-import { listOf } from "../../src/viewer/core/base/index.ts";
+import { listOf } from "#viewer/core/base/index.ts";
 import { areLinked } from "./demo-network.ts";
 import type { DemoCluster, DemoMember, DemoStep } from "./demo-script.ts";
 

@@ -1,7 +1,7 @@
 /** Gives a new viewer the last elections, if it asks for them. */
 import type { IncomingMessage } from "node:http";
-import type { KeptPast } from "../../src/workbench/core/stream/merge/index.ts";
-import { PAST_PARAMETER, writePast } from "../../src/viewer/core/relay/index.ts";
+import type { KeptPast } from "#workbench/core/stream/merge/index.ts";
+import { PAST_PARAMETER, writePast } from "#viewer/core/relay/index.ts";
 
 /** The frame to send before any other, if there is one. `now` is on the clock of `kept`. */
 export function askedPast(

@@ -4,7 +4,7 @@ import {
   type AttemptMemory,
   type AttemptOwner,
   withPast,
-} from "../../src/viewer/core/relay/index.ts";
+} from "#viewer/core/relay/index.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import { type ConnectExporter, type ConnectionEnd, mayBeRefusal } from "./exporter-client.ts";
 

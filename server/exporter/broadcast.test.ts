@@ -1,15 +1,15 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
-} from "../../src/viewer/core/cluster/index.ts";
-import { type Message, decode, encode } from "../../src/viewer/core/protocol/index.ts";
-import { NOON, carriedBy, problem, stateWith } from "../../tests/support/core/problem-fixture.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Message, decode, encode } from "#viewer/core/protocol/index.ts";
+import { NOON, carriedBy, problem, stateWith } from "#tests/support/core/problem-fixture.ts";
 import { TRY_AGAIN_LATER } from "./close-codes.ts";
 import { BUFFER_LIMIT, type HubViewer, createHub } from "./broadcast.ts";
 

@@ -1,18 +1,8 @@
 /** Sends one stream to many viewers. A late viewer first gets the current state. */
-import type { Instant } from "../../src/viewer/core/base/index.ts";
-import {
-  EMPTY_CLUSTER,
-  apply,
-  openDraft,
-  snapshotFrame,
-} from "../../src/viewer/core/cluster/index.ts";
-import { Problems, carriedProblems } from "../../src/workbench/core/stream/stream-state/index.ts";
-import {
-  type Frame,
-  type Origin,
-  decode,
-  redactFrame,
-} from "../../src/viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, apply, openDraft, snapshotFrame } from "#viewer/core/cluster/index.ts";
+import { Problems, carriedProblems } from "#workbench/core/stream/stream-state/index.ts";
+import { type Frame, type Origin, decode, redactFrame } from "#viewer/core/protocol/index.ts";
 import { TRY_AGAIN_LATER } from "./close-codes.ts";
 
 /** The part of a socket that is used here. */

@@ -3,14 +3,14 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocketServer } from "ws";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import { type Origin, encode } from "../../src/viewer/core/protocol/index.ts";
-import { readPast, writePast } from "../../src/viewer/core/relay/index.ts";
-import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { watch } from "../../tests/support/server/test-viewer.ts";
-import { originOf } from "../../tests/support/core/origins.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Origin, encode } from "#viewer/core/protocol/index.ts";
+import { readPast, writePast } from "#viewer/core/relay/index.ts";
+import { startRefusingServer } from "#tests/support/server/refusing-server.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { addressIn, runCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { watch } from "#tests/support/server/test-viewer.ts";
+import { originOf } from "#tests/support/core/origins.ts";
 
 const stateOf = (states: readonly string[], term: number, origin: Partial<Origin> = {}): string =>
   encode({

@@ -1,11 +1,7 @@
 /** Connects to the exporters of one cluster, and hands their merged stream to a recorder. */
-import { type Instant, instant, listOf } from "../../src/viewer/core/base/index.ts";
-import {
-  type LinkHandlers,
-  Merger,
-  outsidersAmong,
-} from "../../src/workbench/core/stream/merge/index.ts";
-import { type Past, readPast } from "../../src/viewer/core/relay/index.ts";
+import { type Instant, instant, listOf } from "#viewer/core/base/index.ts";
+import { type LinkHandlers, Merger, outsidersAmong } from "#workbench/core/stream/merge/index.ts";
+import { type Past, readPast } from "#viewer/core/relay/index.ts";
 import { systemClock as clock } from "../shared/clock.ts";
 import { type ConnectionProblem, baseUrlOf } from "./connection-problem.ts";
 import {

@@ -1,7 +1,7 @@
 /** Explains why a connection to an exporter failed, and what to do about it. */
 import type { IncomingMessage } from "node:http";
-import { TOKEN_PARAMETER, displayText, maskSecrets } from "../../src/viewer/core/base/index.ts";
-import { closeAdvice } from "../../src/viewer/core/relay/index.ts";
+import { TOKEN_PARAMETER, displayText, maskSecrets } from "#viewer/core/base/index.ts";
+import { closeAdvice } from "#viewer/core/relay/index.ts";
 import { TOKEN_VARIABLE } from "../http/access-guard.ts";
 import { EXPORTER_TOKEN_VARIABLE, withExporterToken } from "./exporter-token.ts";
 

@@ -4,8 +4,8 @@
  */
 import { isUtf8 } from "node:buffer";
 import { WebSocket } from "ws";
-import { assert } from "../../src/viewer/core/base/index.ts";
-import { binaryFrameText } from "../../src/viewer/core/protocol/index.ts";
+import { assert } from "#viewer/core/base/index.ts";
+import { binaryFrameText } from "#viewer/core/protocol/index.ts";
 import { NORMAL_CLOSURE, TOO_BIG } from "./close-codes.ts";
 import {
   type ConnectionProblem,

@@ -1,6 +1,6 @@
 /** A test connection of `raftglass doctor` that keeps the first frames. */
 import { WebSocket } from "ws";
-import { binaryFrameText } from "../../src/viewer/core/protocol/index.ts";
+import { binaryFrameText } from "#viewer/core/protocol/index.ts";
 import {
   type ConnectionProblem,
   baseUrlOf,

@@ -1,13 +1,13 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { instant } from "../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { type RunningExporter, openExporter } from "./exporter-server.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { createHub } from "./broadcast.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
-import { opened } from "../../tests/support/server/temporary.ts";
-import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
+import { opened } from "#tests/support/server/temporary.ts";
+import { tryToWatch, watch } from "#tests/support/server/test-viewer.ts";
 
 const listenOn = { host: "127.0.0.1", port: 0, portOption: "--export-port" };
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: ["https://a.example"] });

@@ -1,7 +1,7 @@
 /** A WebSocket server for the Export API: checks each handshake and passes the viewer to a hub. */
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import type { WebSocket } from "ws";
-import { type Result, fail, ok } from "../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import { checkAccess } from "../http/access-guard.ts";
 import { reachableHost } from "../http/address.ts";
 import { SERVER_LIMITS, createLimitedServer } from "../http/limits.ts";

@@ -1,5 +1,5 @@
 /** An exporter's token: how a command sends it, and how it is kept from that command's viewers. */
-import { TOKEN_PARAMETER } from "../../src/viewer/core/base/index.ts";
+import { TOKEN_PARAMETER } from "#viewer/core/base/index.ts";
 import { hideSecrets } from "../http/address.ts";
 
 export const EXPORTER_TOKEN_VARIABLE = "RAFTGLASS_EXPORTER_TOKEN";

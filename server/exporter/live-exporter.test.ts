@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createManualClock } from "../../tests/support/server/manual-clock.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { paceUpdates } from "./live-exporter.ts";
 
 /** When the update after one of 5 s begins, while so many lines come every 10 ms. */

@@ -3,14 +3,9 @@
  */
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
-import { type Result, START } from "../../src/viewer/core/base/index.ts";
-import { redactFrame } from "../../src/viewer/core/protocol/index.ts";
-import {
-  ELECTIONS_ONLY,
-  PAST_PARAMETER,
-  type Past,
-  writePast,
-} from "../../src/viewer/core/relay/index.ts";
+import { type Result, START } from "#viewer/core/base/index.ts";
+import { redactFrame } from "#viewer/core/protocol/index.ts";
+import { ELECTIONS_ONLY, PAST_PARAMETER, type Past, writePast } from "#viewer/core/relay/index.ts";
 import { type Hub, type HubViewer, createHub } from "./broadcast.ts";
 import { NORMAL_CLOSURE } from "./close-codes.ts";
 import { type ExporterOptions, type RunningExporter, openExporter } from "./exporter-server.ts";

@@ -1,5 +1,5 @@
 /** Measures this process's stalls, so that the merger doesn't take them for an exporter's silence. */
-import { DELAY_TICK_MS, OwnDelay } from "../../src/viewer/core/base/index.ts";
+import { DELAY_TICK_MS, OwnDelay } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 
 export function measureDelay(clock: ProcessClock): { delay: OwnDelay; stop: () => void } {

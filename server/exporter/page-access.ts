@@ -1,5 +1,5 @@
 /** Finds out whether an exporter admits a browser's page, by sending that page's Origin. */
-import { hasBlockedPort } from "../../src/viewer/core/relay/index.ts";
+import { hasBlockedPort } from "#viewer/core/relay/index.ts";
 import { systemClock } from "../shared/clock.ts";
 import { QUERY_TIMEOUT_MS, attemptsWith } from "./attempts.ts";
 import { type ConnectionProblem, baseUrlOf } from "./connection-problem.ts";

@@ -1,5 +1,5 @@
 /** Sends a recording's original lines to viewers who request them, to record an identical file. */
-import { LINE, readRecordingLine } from "../../src/workbench/core/stream/recording/index.ts";
+import { LINE, readRecordingLine } from "#workbench/core/stream/recording/index.ts";
 import { NORMAL_CLOSURE } from "./close-codes.ts";
 
 /** The HTTP header that requests and confirms original lines. Its value is the format's version. */

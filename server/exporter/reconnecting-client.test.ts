@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { withPast } from "../../src/viewer/core/relay/index.ts";
-import { brokenEnd } from "../../tests/support/relay/simulated-exporter.ts";
-import { createManualClock } from "../../tests/support/server/manual-clock.ts";
+import { withPast } from "#viewer/core/relay/index.ts";
+import { brokenEnd } from "#tests/support/relay/simulated-exporter.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import type { ExporterHandlers } from "./exporter-client.ts";
 import { ReconnectingClient } from "./reconnecting-client.ts";
 

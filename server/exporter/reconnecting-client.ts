@@ -1,6 +1,6 @@
 /** Stays connected to one exporter, for the relay, the recorder and `status`. */
-import { backoffDelay } from "../../src/viewer/core/base/index.ts";
-import { failuresAfter, holdsState } from "../../src/viewer/core/relay/index.ts";
+import { backoffDelay } from "#viewer/core/base/index.ts";
+import { failuresAfter, holdsState } from "#viewer/core/relay/index.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import { attemptsWith } from "./attempts.ts";
 import type { ConnectExporter, ConnectionEnd, ExporterHandlers } from "./exporter-client.ts";

@@ -1,5 +1,5 @@
 /** Lists the optional fields that an exporter has not sent, and what each would enable. */
-import type { Message, NodeReport, RaftFacts } from "../../src/viewer/core/protocol/index.ts";
+import type { Message, NodeReport, RaftFacts } from "#viewer/core/protocol/index.ts";
 import type { FieldRemark } from "./field-check.ts";
 
 const NODE_GAINS: readonly (readonly [keyof NodeReport, string])[] = [

@@ -1,10 +1,10 @@
 /** Which fields get a remark, and which don't. */
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
-import type { CheckReport } from "../../src/classroom/core/check/index.ts";
-import { START } from "../../src/viewer/core/base/index.ts";
-import { type Message, encode } from "../../src/viewer/core/protocol/index.ts";
-import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import type { CheckReport } from "#classroom/core/check/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
 import { FieldFindings } from "../commands/check-fields.ts";
 import { checkFields } from "../commands/doctor-fields.ts";
 import type { ExporterProbe } from "../exporter/exporter-probe.ts";

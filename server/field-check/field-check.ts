@@ -2,7 +2,7 @@
  * Finds the mistakes in an exporter's fields that the decoder forgives: misspelt, misplaced and
  * missing fields, and values that it ignores.
  */
-import { type JsonObject, displayText, isObject } from "../../src/viewer/core/base/index.ts";
+import { type JsonObject, displayText, isObject } from "#viewer/core/base/index.ts";
 import {
   FRAME_LIMIT,
   frameParts,
@@ -10,7 +10,7 @@ import {
   originTraits,
   parseNodeState,
   readOrigin,
-} from "../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { specifiedForm } from "./go-dialect.ts";
 import { SHAPES, type ObjectShape, expectationFor, fieldOf, resolved } from "./shapes.ts";
 import { meantName } from "./spelling.ts";

@@ -2,7 +2,7 @@
  * Rewrites messages in the form that the schema describes, if their exporter has one struct for all
  * types of message, as pfsd's unfinished exporter has.
  */
-import { type JsonObject, isObject } from "../../src/viewer/core/base/index.ts";
+import { type JsonObject, isObject } from "#viewer/core/base/index.ts";
 
 /** The fields of `data`, each with the type of message that it belongs to. */
 const OWNERS: ReadonlyMap<string, string> = new Map([

@@ -6,12 +6,8 @@
  * doesn't leave out blanks. One that lists only some nodes with a state, and gives a peer one, does;
  * see `omitted-blanks.ts`.
  */
-import {
-  type BlankHabit,
-  lacksOnlyState,
-  withBlanks,
-} from "../../src/viewer/core/cluster/index.ts";
-import { decode } from "../../src/viewer/core/protocol/index.ts";
+import { type BlankHabit, lacksOnlyState, withBlanks } from "#viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import type { FieldRemark } from "./field-check.ts";
 
 const REMARK: FieldRemark = {

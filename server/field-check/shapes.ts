@@ -1,6 +1,6 @@
 /** Reads the published JSON Schema, so that `doctor` and `check` know the same fields as it does. */
 import schema from "../../clients/export-api/schema.json" with { type: "json" };
-import { isObject, requireValue } from "../../src/viewer/core/base/index.ts";
+import { isObject, requireValue } from "#viewer/core/base/index.ts";
 
 /** The keywords of JSON Schema that are read here. */
 export interface ObjectShape {

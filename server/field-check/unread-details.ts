@@ -1,5 +1,5 @@
 /** Names the fields and words of `details` that have cost an event its meaning. */
-import { displayText } from "../../src/viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import {
   type EventMessage,
   type NodeReport,
@@ -8,8 +8,8 @@ import {
   findLostMeaning,
   withMemberNames,
   withoutUnread,
-} from "../../src/viewer/core/protocol/index.ts";
-import { CLUSTER_LIMIT } from "../../src/viewer/core/cluster/index.ts";
+} from "#viewer/core/protocol/index.ts";
+import { CLUSTER_LIMIT } from "#viewer/core/cluster/index.ts";
 import type { FieldRemark } from "./field-check.ts";
 
 /** A text may have a new word each time, so only the first few get a remark. */

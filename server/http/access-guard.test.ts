@@ -4,7 +4,7 @@ import {
   type AccessRow,
   type AccessVerdict,
   GUARDS,
-} from "../../tests/support/server/access-fixture.ts";
+} from "#tests/support/server/access-fixture.ts";
 import { createAccessGuard, parseToken } from "./access-guard.ts";
 
 /** As it is decided for a request. */

@@ -7,7 +7,7 @@ import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { hostname as machineName } from "node:os";
-import { type Result, TOKEN_PARAMETER, fail, ok } from "../../src/viewer/core/base/index.ts";
+import { type Result, TOKEN_PARAMETER, fail, ok } from "#viewer/core/base/index.ts";
 import { hostInUrl, isLoopbackHost, isWildcard } from "./address.ts";
 import type { PlainResponse } from "./plain-response.ts";
 

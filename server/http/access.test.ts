@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
-import { ACCESS_ROWS, GUARDS } from "../../tests/support/server/access-fixture.ts";
+import { ACCESS_ROWS, GUARDS } from "#tests/support/server/access-fixture.ts";
 import { type DataOwner, guardFromFlags } from "../shared/listen-options.ts";
 import { openExporter } from "../exporter/exporter-server.ts";
 import type { AccessGuard } from "./access-guard.ts";
 import { createHub } from "../exporter/broadcast.ts";
 import { openPageServer } from "./page-server.ts";
-import { folderOf, opened } from "../../tests/support/server/temporary.ts";
+import { folderOf, opened } from "#tests/support/server/temporary.ts";
 import {
   type RawRequest,
   handshake,
   head,
   sendRaw,
   statusIn,
-} from "../../tests/support/server/raw-request.ts";
+} from "#tests/support/server/raw-request.ts";
 
 const place = { host: "127.0.0.1", port: 0, portOption: "--port" };
 const TOKEN = "a-token-that-is-known";

@@ -10,7 +10,7 @@ import {
   parseAddresses,
   splitAddresses,
   trimAddress,
-} from "../../src/viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 
 /** The Export API's default port. */
 export const EXPORT_PORT = 10_100;

@@ -1,11 +1,11 @@
 /** Parses the URL to which one of the demo's buttons posts. */
-import { type Result, fail, ok } from "../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type {
   DemoAction,
   DemoCommand,
   MemberAction,
   StoryAction,
-} from "../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 export const DEMO_ACTIONS: readonly DemoAction[] = ["write", "crash", "restart", "split", "heal"];
 export const STORY_ACTIONS: readonly StoryAction[] = ["split-and-write", "crash-and-write"];

@@ -1,10 +1,10 @@
 /** Who may act on the demo. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { addressIn, startCommand } from "../../tests/support/server/run-command.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { addressIn, startCommand } from "#tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import { isFromThisMachine } from "./demo-requests.ts";
-import { tokenIn } from "../../tests/support/server/printed-link.ts";
+import { tokenIn } from "#tests/support/server/printed-link.ts";
 
 /** What `serve` plays. */
 const SAMPLE = "recordings/five-nodes-three-crashes.ndjson";

@@ -1,6 +1,6 @@
 /** Handles the demo's HTTP actions. It accepts them only from its own page, on its own machine. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { DemoChoices, DemoCommand } from "../../src/viewer/core/protocol/index.ts";
+import type { DemoChoices, DemoCommand } from "#viewer/core/protocol/index.ts";
 import { isLoopbackHost } from "./address.ts";
 import { ACTION_NAMES, readDemoCommand } from "./demo-command.ts";
 import { createRateLimiter } from "./limits.ts";

@@ -1,9 +1,9 @@
 import { type Socket, connect } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { needsSecondLoopbackAddress } from "../../tests/support/server/platform.ts";
-import { handshake, head, sendRaw, statusIn } from "../../tests/support/server/raw-request.ts";
-import { folderOf, opened } from "../../tests/support/server/temporary.ts";
-import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
+import { needsSecondLoopbackAddress } from "#tests/support/server/platform.ts";
+import { handshake, head, sendRaw, statusIn } from "#tests/support/server/raw-request.ts";
+import { folderOf, opened } from "#tests/support/server/temporary.ts";
+import { tryToWatch, watch } from "#tests/support/server/test-viewer.ts";
 import { createHub } from "../exporter/broadcast.ts";
 import { openExporter } from "../exporter/exporter-server.ts";
 import { createAccessGuard } from "./access-guard.ts";

@@ -1,6 +1,6 @@
 /** Opens a port, or says in one sentence why it can't and what to do. */
 import type { AddressInfo, Server } from "node:net";
-import { type Result, assert, fail, ok } from "../../src/viewer/core/base/index.ts";
+import { type Result, assert, fail, ok } from "#viewer/core/base/index.ts";
 import { hostInUrl } from "./address.ts";
 
 export interface ListenOptions {

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { createAccessGuard } from "./access-guard.ts";
 import { openPageServer, indexPage } from "./page-server.ts";
 import { contentSecurityPolicy } from "./content-security-policy.ts";
-import { folderOf, opened } from "../../tests/support/server/temporary.ts";
+import { folderOf, opened } from "#tests/support/server/temporary.ts";
 
 const FILES = {
   "page/index.html": "<html><head></head><body>the page</body></html>",

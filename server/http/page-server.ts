@@ -18,7 +18,7 @@ import {
   type ServerFacts,
   fail,
   ok,
-} from "../../src/viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import { type AccessGuard, NEEDS_TOKEN, checkAccess, checkHostAndOrigin } from "./access-guard.ts";
 import { READING_WORKER, contentSecurityPolicy } from "./content-security-policy.ts";
 import {

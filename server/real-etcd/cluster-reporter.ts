@@ -1,5 +1,5 @@
 /** Reports the members and their messages in the Export API, and knows which links are cut. */
-import { majorityOf } from "../../src/viewer/core/cluster/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -7,7 +7,7 @@ import {
   type ReportedCut,
   type StateMessage,
   roleText,
-} from "../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { KnownEntries } from "./known-entries.ts";
 import { LinkEvents, isWireReply } from "./link-events.ts";
 import type { ClusterSurvey, PolledStatus } from "./member-client.ts";

@@ -1,6 +1,6 @@
 /** Says what an entry of etcd's log does. The numbers are those of its `raft_internal.proto`. */
-import { displayText, isObject, maskField, parseJson } from "../../src/viewer/core/base/index.ts";
-import type { EntryName } from "../../src/viewer/core/protocol/index.ts";
+import { displayText, isObject, maskField, parseJson } from "#viewer/core/base/index.ts";
+import type { EntryName } from "#viewer/core/protocol/index.ts";
 import {
   bytesIn,
   bytesTag,

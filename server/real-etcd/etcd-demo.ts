@@ -1,8 +1,8 @@
 /** Serves a real etcd cluster as an exporter, and lets the demo's script and buttons act on it. */
 import type { IncomingMessage } from "node:http";
-import { type Result, START, countOf, ok } from "../../src/viewer/core/base/index.ts";
-import { KeptPast } from "../../src/workbench/core/stream/merge/index.ts";
-import { type Message, encode } from "../../src/viewer/core/protocol/index.ts";
+import { type Result, START, countOf, ok } from "#viewer/core/base/index.ts";
+import { KeptPast } from "#workbench/core/stream/merge/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 import { Audience } from "../demo/audience.ts";
 import { DemoDirector } from "../demo/demo-director.ts";
 import { demoScript } from "../demo/demo-script.ts";

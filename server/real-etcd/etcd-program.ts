@@ -12,7 +12,7 @@ import {
   isObject,
   ok,
   parseJson,
-} from "../../src/viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 
 export interface EtcdProgram {
   /** A path, or a name to look for on the PATH. */

@@ -1,5 +1,5 @@
 /** Performs the demo's steps on a real etcd cluster. */
-import { canRetry } from "../../src/viewer/core/clients/index.ts";
+import { canRetry } from "#viewer/core/clients/index.ts";
 import type { DemoStage } from "../demo/demo-director.ts";
 import { type NetworkStep, WHOLE_NETWORK, areLinked, networkAfter } from "../demo/demo-network.ts";
 import type { DemoCluster, DemoStep, ScriptLine } from "../demo/demo-script.ts";

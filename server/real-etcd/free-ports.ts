@@ -1,7 +1,7 @@
 /** Finds loopback ports for the members to listen on. */
 import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
-import { type Result, fail, ok } from "../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import { listen } from "../http/listen.ts";
 import { LOOPBACK } from "./peer-proxy.ts";
 

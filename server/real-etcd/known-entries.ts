@@ -8,7 +8,7 @@ import {
   type EntryName,
   type LogPosition,
   type NamedEntry,
-} from "../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { nameOfEntry } from "./entry-names.ts";
 import type { WireEntry, WireMessage } from "./wire-decoder.ts";
 

@@ -2,8 +2,8 @@
  * Turns the messages between one caller and one callee into events. etcd's replies carry no id, so
  * each is paired with its request by term and index. Under load only some requests become events.
  */
-import { entryOf } from "../../src/viewer/core/base/index.ts";
-import { ENTRIES_LIMIT, type EventMessage } from "../../src/viewer/core/protocol/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
+import { ENTRIES_LIMIT, type EventMessage } from "#viewer/core/protocol/index.ts";
 import { createRateLimiter } from "../http/limits.ts";
 import { nameOfEntry } from "./entry-names.ts";
 import { isAccepted } from "./member-state.ts";

@@ -2,8 +2,8 @@
  * The requests that the demo sends to a member's client port. The command passes in an
  * implementation that uses the etcd bridge's client.
  */
-import type { Result } from "../../src/viewer/core/base/index.ts";
-import type { NodeRole } from "../../src/viewer/core/protocol/index.ts";
+import type { Result } from "#viewer/core/base/index.ts";
+import type { NodeRole } from "#viewer/core/protocol/index.ts";
 
 /** The member's own Raft state, read at one instant. */
 export interface PolledStatus {

@@ -3,7 +3,7 @@
  * leader sends entries, and only a follower accepts them. Its polled status adds the rest, such as
  * a leader stepping down. The status lacks the end of the log, which is known only from messages.
  */
-import type { LogPosition, NodeRole, RaftFacts } from "../../src/viewer/core/protocol/index.ts";
+import type { LogPosition, NodeRole, RaftFacts } from "#viewer/core/protocol/index.ts";
 import type { KnownEntries } from "./known-entries.ts";
 import type { PolledStatus } from "./member-client.ts";
 import { MESSAGE, type WireMessage } from "./wire-decoder.ts";

@@ -2,7 +2,7 @@
  * One member: its process, and whether it is alive. A frozen process still accepts bytes, so a
  * message that was passed on to it counts as delivered only at its next sign of life.
  */
-import type { ClientRequest, EventMessage } from "../../src/viewer/core/protocol/index.ts";
+import type { ClientRequest, EventMessage } from "#viewer/core/protocol/index.ts";
 import { memberIdOf } from "./etcd-ids.ts";
 import type { MemberPlace } from "./etcd-program.ts";
 import type { KnownEntries } from "./known-entries.ts";

@@ -14,8 +14,8 @@ import {
   request as requestHttp,
 } from "node:http";
 import { connect } from "node:net";
-import { type Result, ok } from "../../src/viewer/core/base/index.ts";
-import type { DeliveryOutcome } from "../../src/viewer/core/protocol/index.ts";
+import { type Result, ok } from "#viewer/core/base/index.ts";
+import type { DeliveryOutcome } from "#viewer/core/protocol/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
 import { listen } from "../http/listen.ts";

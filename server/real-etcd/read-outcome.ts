@@ -1,6 +1,6 @@
 /** Judges whether a read is stale, by what the members' stores held just before it was sent. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClientRequest } from "../../src/viewer/core/protocol/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { StoredRange } from "./member-client.ts";
 import type { ValueReading } from "./stored-value.ts";

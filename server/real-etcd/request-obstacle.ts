@@ -1,6 +1,6 @@
 /** Says what keeps a member from answering a client. */
-import { majorityOf } from "../../src/viewer/core/cluster/index.ts";
-import type { RequestObstacle } from "../../src/viewer/core/protocol/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
+import type { RequestObstacle } from "#viewer/core/protocol/index.ts";
 import type { DemoCluster } from "../demo/demo-script.ts";
 import { linkedTo, memberOf } from "../demo/plan.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { fail } from "../../src/viewer/core/base/index.ts";
+import { fail } from "#viewer/core/base/index.ts";
 import { sendWrite } from "./send-write.ts";
 
 const ATTEMPT = { id: 1, first: 1, serial: 1, key: "x", value: "1" };

@@ -1,5 +1,5 @@
 /** Sends a write, and makes sure that one which is called refused has had no effect. */
-import { type Result, fail } from "../../src/viewer/core/base/index.ts";
+import { type Result, fail } from "#viewer/core/base/index.ts";
 import type { RpcFailure, MemberClient, StoredRange } from "./member-client.ts";
 import { type WriteAttempt, receiptOf, receiptsPrefix, transactionOf } from "./serial-numbers.ts";
 

@@ -3,7 +3,7 @@
  * that also stores a receipt: a key with its serial number. If that receipt exists already, the
  * transaction only records that it was skipped.
  */
-import type { ClientRequest } from "../../src/viewer/core/protocol/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import type { GuardedWrite, StoredPair } from "./member-client.ts";
 
 export interface WriteAttempt {

@@ -2,9 +2,9 @@
  * The demo's client. It sends reads and writes to real members, and reports for each request both
  * the client's answer and what really happened.
  */
-import { type Result, fail } from "../../src/viewer/core/base/index.ts";
-import { keptRequests } from "../../src/viewer/core/clients/index.ts";
-import { type ClientRequest, type RequestObstacle } from "../../src/viewer/core/protocol/index.ts";
+import { type Result, fail } from "#viewer/core/base/index.ts";
+import { keptRequests } from "#viewer/core/clients/index.ts";
+import { type ClientRequest, type RequestObstacle } from "#viewer/core/protocol/index.ts";
 import type { ClientStep } from "../demo/demo-script.ts";
 import { attemptIn } from "./entry-names.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";

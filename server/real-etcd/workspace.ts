@@ -9,7 +9,7 @@ import { readFileSync } from "node:fs";
 import { mkdtemp, rm, statfs } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, resolve as resolvePath } from "node:path";
-import { type Result, fail, ok } from "../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import {
   MEMBER_BYTES,
   TEMP_VARIABLE,

@@ -9,11 +9,7 @@
  * `uncommitted`. The others commit another entry 8, in term 3. Once the old leader has rejoined and
  * overwritten its copy, the write is `lost`.
  */
-import type {
-  ClientRequest,
-  LogPosition,
-  RequestOutcome,
-} from "../../src/viewer/core/protocol/index.ts";
+import type { ClientRequest, LogPosition, RequestOutcome } from "#viewer/core/protocol/index.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { StoredPair } from "./member-client.ts";
 import { SeenReceipts, type Verdict, type WriteAttempt, receiptsPrefix } from "./serial-numbers.ts";

@@ -2,8 +2,8 @@
 import { createReadStream, statSync } from "node:fs";
 import { type Readable, addAbortSignal } from "node:stream";
 import { setImmediate } from "node:timers/promises";
-import { type Result, countOf, displayText } from "../../src/viewer/core/base/index.ts";
-import { InputError, type OpenedRecording } from "../../src/workbench/core/inputs/index.ts";
+import { type Result, countOf, displayText } from "#viewer/core/base/index.ts";
+import { InputError, type OpenedRecording } from "#workbench/core/inputs/index.ts";
 import { type FoundFile, STDIN, reasonOf, reasonSentence, recordingName } from "./log-files.ts";
 import { type StoredBytes, createTemporary, openStored } from "./stored-bytes.ts";
 

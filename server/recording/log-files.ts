@@ -3,8 +3,8 @@ import { realpathSync, statSync } from "node:fs";
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, sep } from "node:path";
 import { getHeapStatistics } from "node:v8";
-import { type Result, capital, displayText, fail, ok } from "../../src/viewer/core/base/index.ts";
-import type { InputError } from "../../src/workbench/core/inputs/index.ts";
+import { type Result, capital, displayText, fail, ok } from "#viewer/core/base/index.ts";
+import type { InputError } from "#workbench/core/inputs/index.ts";
 import { hideSecrets } from "../http/address.ts";
 
 /** Stands for stdin in place of a file. */

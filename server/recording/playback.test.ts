@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { duration, instant } from "../../src/viewer/core/base/index.ts";
-import type { Frame } from "../../src/viewer/core/protocol/index.ts";
-import { type ManualClock, createManualClock } from "../../tests/support/server/manual-clock.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
+import { type ManualClock, createManualClock } from "#tests/support/server/manual-clock.ts";
 import { type FrameSchedule, createFrameSchedule, startPlayback } from "./playback.ts";
 
 interface Played {

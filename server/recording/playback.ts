@@ -1,12 +1,6 @@
 /** Sends each frame of a schedule when it is due. */
-import {
-  type Duration,
-  assert,
-  duration,
-  requireValue,
-  clamp,
-} from "../../src/viewer/core/base/index.ts";
-import type { Frame } from "../../src/viewer/core/protocol/index.ts";
+import { type Duration, assert, duration, requireValue, clamp } from "#viewer/core/base/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import type { FrameList } from "./recording-reader.ts";
 

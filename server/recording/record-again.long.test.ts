@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { type FakeExporter, fakeExporter } from "../../tests/support/server/fake-exporter.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
-import { type RunningCommand, startCommand } from "../../tests/support/server/run-command.ts";
-import { type Recording, parseRecording } from "../../tests/support/core/parse-recording.ts";
+import { type FakeExporter, fakeExporter } from "#tests/support/server/fake-exporter.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { startRefusingServer } from "#tests/support/server/refusing-server.ts";
+import { type RunningCommand, startCommand } from "#tests/support/server/run-command.ts";
+import { type Recording, parseRecording } from "#tests/support/core/parse-recording.ts";
 
 interface Begun {
   readonly exporter: FakeExporter;

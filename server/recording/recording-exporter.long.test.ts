@@ -3,15 +3,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
-} from "../../src/viewer/core/cluster/index.ts";
-import { decode } from "../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import { openBytes } from "../commands/open-files.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import {
@@ -19,9 +19,9 @@ import {
   type RecordingExporter,
   openRecordingExporter,
 } from "./recording-exporter.ts";
-import { type ManualClock, createManualClock } from "../../tests/support/server/manual-clock.ts";
-import { opened } from "../../tests/support/server/temporary.ts";
-import { watch } from "../../tests/support/server/test-viewer.ts";
+import { type ManualClock, createManualClock } from "#tests/support/server/manual-clock.ts";
+import { opened } from "#tests/support/server/temporary.ts";
+import { watch } from "#tests/support/server/test-viewer.ts";
 
 const file = fileURLToPath(
   new URL("../../public/recordings/five-nodes-three-crashes.ndjson", import.meta.url),

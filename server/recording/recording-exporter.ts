@@ -1,7 +1,7 @@
 /** Serves a recording as an exporter: all viewers see the same moment. */
 import type { Readable } from "node:stream";
-import { type Result, duration, fail, ok } from "../../src/viewer/core/base/index.ts";
-import type { Frame } from "../../src/viewer/core/protocol/index.ts";
+import { type Result, duration, fail, ok } from "#viewer/core/base/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
 import { createHub } from "../exporter/broadcast.ts";
 import {
   type ExporterOptions,

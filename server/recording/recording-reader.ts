@@ -1,15 +1,15 @@
 /** Reads a recording from a file or stdin without holding it in memory. */
 import type { Readable } from "node:stream";
 import { setImmediate as nextTask } from "node:timers/promises";
-import { type Result, countOf, fail, instant, ok } from "../../src/viewer/core/base/index.ts";
-import { PartCutter } from "../../src/workbench/core/inputs/index.ts";
-import type { Frame } from "../../src/viewer/core/protocol/index.ts";
+import { type Result, countOf, fail, instant, ok } from "#viewer/core/base/index.ts";
+import { PartCutter } from "#workbench/core/inputs/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
 import {
   type RecordingEntry,
   RecordingReader,
   linesOf,
   redactRecording,
-} from "../../src/workbench/core/stream/recording/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
 import type { OpenBytes } from "./input-files.ts";
 import { recordingName } from "./log-files.ts";
 import type { StoredBytes } from "./stored-bytes.ts";

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { fileOf, readInputs } from "../../tests/support/core/index.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
+import { fileOf, readInputs } from "#tests/support/core/index.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import { openFileSink } from "./recording-writer.ts";
 
 const LINES = ['[0,"f","{}"]\n', '[5,"f","{}"]\n'];

@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { format, parse } from "node:path";
 import { Deflate, Z_FINISH, Z_SYNC_FLUSH } from "pako";
-import { type Result, displayText, fail, ok } from "../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, ok } from "#viewer/core/base/index.ts";
 import { codeOf } from "./log-files.ts";
 import { OWNER_ONLY, restrictToOwner } from "./owner-only.ts";
 

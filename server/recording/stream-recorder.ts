@@ -1,14 +1,14 @@
 /** Records an exporter until it ends or is stopped. Reconnects if needed, and notes the gap. */
-import { type Instant, START, instant, since } from "../../src/viewer/core/base/index.ts";
+import { type Instant, START, instant, since } from "#viewer/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   markStale,
   openDraft,
-} from "../../src/viewer/core/cluster/index.ts";
-import { Problems, carriedProblems } from "../../src/workbench/core/stream/stream-state/index.ts";
-import { decode } from "../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { Problems, carriedProblems } from "#workbench/core/stream/stream-state/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import {
   LINE,
   type LineKind,
@@ -19,8 +19,8 @@ import {
   keyframeOf,
   readRecordingLine,
   redactRecording,
-} from "../../src/workbench/core/stream/recording/index.ts";
-import { FIRST_MESSAGE_TIMEOUT_MS } from "../../src/viewer/core/relay/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
+import { FIRST_MESSAGE_TIMEOUT_MS } from "#viewer/core/relay/index.ts";
 import { NORMAL_CLOSURE, TOO_BIG } from "../exporter/close-codes.ts";
 import type { ConnectionEnd, RecorderHandlers } from "../exporter/exporter-client.ts";
 import type { ProcessClock } from "../shared/clock.ts";

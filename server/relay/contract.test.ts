@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { ClientLogEntry, ClientFormat } from "../../tests/support/relay/client-log.ts";
-import { breachesOf } from "../../tests/support/relay/contract.ts";
-import { RelayHistory } from "../../tests/support/relay/history.ts";
+import type { ClientLogEntry, ClientFormat } from "#tests/support/relay/client-log.ts";
+import { breachesOf } from "#tests/support/relay/contract.ts";
+import { RelayHistory } from "#tests/support/relay/history.ts";
 
 const LIMITS = { bytes: 1_000, frames: 2 };
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';

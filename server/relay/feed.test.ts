@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { NOON, carriedBy, problem, stateWith } from "../../tests/support/core/problem-fixture.ts";
+import { NOON, carriedBy, problem, stateWith } from "#tests/support/core/problem-fixture.ts";
 import { RelayFeed } from "./feed.ts";
 
 const UP = "leader follower follower";

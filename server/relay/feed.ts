@@ -1,5 +1,5 @@
 /** The stream as the relay stores it: the newest frames by number, and the current state. */
-import { START, instant, requireValue } from "../../src/viewer/core/base/index.ts";
+import { START, instant, requireValue } from "#viewer/core/base/index.ts";
 import {
   type KnownNodes,
   type ClusterDraft,
@@ -9,11 +9,11 @@ import {
   markStale,
   openDraft,
   snapshotFrame,
-} from "../../src/viewer/core/cluster/index.ts";
-import { Problems, carriedProblems } from "../../src/workbench/core/stream/stream-state/index.ts";
-import { type Message, decode, redactFrame } from "../../src/viewer/core/protocol/index.ts";
-import type { ExporterLink, StreamPosition } from "../../src/viewer/core/relay/index.ts";
-import { KeptPast } from "../../src/workbench/core/stream/merge/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { Problems, carriedProblems } from "#workbench/core/stream/stream-state/index.ts";
+import { type Message, decode, redactFrame } from "#viewer/core/protocol/index.ts";
+import type { ExporterLink, StreamPosition } from "#viewer/core/relay/index.ts";
+import { KeptPast } from "#workbench/core/stream/merge/index.ts";
 import type { DecodedFrame } from "./upstream.ts";
 
 interface RelayFeedOptions {

@@ -1,6 +1,6 @@
 /** The relay's HTTP endpoints: health, readiness, metrics, and the stream as server-sent events. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { type StreamPosition, parsePosition } from "../../src/viewer/core/relay/index.ts";
+import { type StreamPosition, parsePosition } from "#viewer/core/relay/index.ts";
 import type { RelayFeed } from "./feed.ts";
 import type { RelayHub } from "./relay-hub.ts";
 import { PACKET_FORMAT, PLAIN_FORMAT, SSE_FORMAT } from "./stream-format.ts";

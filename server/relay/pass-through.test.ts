@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished } from "vitest";
-import { addressIn, startCommand } from "../../tests/support/server/run-command.ts";
+import { addressIn, startCommand } from "#tests/support/server/run-command.ts";
 import {
   type StrictOptions,
   hasOwnOrigin,
   startStrictExporter,
-} from "../../tests/support/server/strict-exporter.ts";
-import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
+} from "#tests/support/server/strict-exporter.ts";
+import { tryToWatch, watch } from "#tests/support/server/test-viewer.ts";
 
 async function start(options: StrictOptions) {
   const exporter = await startStrictExporter(options);

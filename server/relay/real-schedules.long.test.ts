@@ -1,11 +1,11 @@
 /** The same promises over real sockets, with real kills: fewer schedules, as each takes seconds. */
 import { expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
-import { nextRandom } from "../../src/viewer/core/base/index.ts";
-import { positionText } from "../../src/viewer/core/relay/index.ts";
+import { nextRandom } from "#viewer/core/base/index.ts";
+import { positionText } from "#viewer/core/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
-import { type FakeExporter, fakeExporter } from "../../tests/support/server/fake-exporter.ts";
-import { opened } from "../../tests/support/server/temporary.ts";
+import { type FakeExporter, fakeExporter } from "#tests/support/server/fake-exporter.ts";
+import { opened } from "#tests/support/server/temporary.ts";
 import type { ConnectExporter } from "../exporter/exporter-client.ts";
 import { connectUpstream } from "./upstream.ts";
 import { createRelayLog } from "./relay-log.ts";
@@ -16,10 +16,10 @@ import {
   type ClientFormat,
   entriesOf,
   positionOf,
-} from "../../tests/support/relay/client-log.ts";
-import { breachesOf } from "../../tests/support/relay/contract.ts";
-import { RelayHistory } from "../../tests/support/relay/history.ts";
-import { shortOrLong } from "../../tests/support/core/long.ts";
+} from "#tests/support/relay/client-log.ts";
+import { breachesOf } from "#tests/support/relay/contract.ts";
+import { RelayHistory } from "#tests/support/relay/history.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const guard = createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] });
 const place = { host: "127.0.0.1", port: 0, portOption: "--export-port" };

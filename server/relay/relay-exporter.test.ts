@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { createPacketReader } from "../../src/viewer/core/relay/index.ts";
+import { createPacketReader } from "#viewer/core/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import {
   type FakeExporter,
   type FakeExporterOptions,
   fakeExporter,
-} from "../../tests/support/server/fake-exporter.ts";
-import { opened } from "../../tests/support/server/temporary.ts";
-import { type TestViewer, watch } from "../../tests/support/server/test-viewer.ts";
+} from "#tests/support/server/fake-exporter.ts";
+import { opened } from "#tests/support/server/temporary.ts";
+import { type TestViewer, watch } from "#tests/support/server/test-viewer.ts";
 import { createRelayLog } from "./relay-log.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
 import { openRelay } from "./relay-exporter.ts";

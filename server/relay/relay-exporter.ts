@@ -2,8 +2,8 @@
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
-import { type Result, splitAddresses } from "../../src/viewer/core/base/index.ts";
-import { RELAY_PROTOCOL } from "../../src/viewer/core/relay/index.ts";
+import { type Result, splitAddresses } from "#viewer/core/base/index.ts";
+import { RELAY_PROTOCOL } from "#viewer/core/relay/index.ts";
 import { askedPast } from "../exporter/asked-past.ts";
 import { GOING_AWAY } from "../exporter/close-codes.ts";
 import {

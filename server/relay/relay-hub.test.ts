@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { readPacket } from "../../src/viewer/core/relay/packet.ts";
-import { createManualClock } from "../../tests/support/server/manual-clock.ts";
+import { readPacket } from "#viewer/core/relay/packet.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
 import { RelayFeed } from "./feed.ts";
 import {

@@ -1,9 +1,5 @@
 /** Sends one exporter's stream to any number of viewers, of whom none can delay the others. */
-import {
-  type StateReason,
-  type StreamPosition,
-  positionText,
-} from "../../src/viewer/core/relay/index.ts";
+import { type StateReason, type StreamPosition, positionText } from "#viewer/core/relay/index.ts";
 import { TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import type { RelayFeed, RingTotals } from "./feed.ts";

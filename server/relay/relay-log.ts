@@ -1,5 +1,5 @@
 /** The relay's log: sentences for people, or JSON for machines. */
-import { displayText } from "../../src/viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 
 type LogFields = Readonly<Record<string, string | number | undefined>>;
 

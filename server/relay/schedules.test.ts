@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runSchedule } from "../../tests/support/relay/schedule.ts";
-import { shortOrLong } from "../../tests/support/core/long.ts";
+import { runSchedule } from "#tests/support/relay/schedule.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const SCHEDULES = shortOrLong(50, 10_000);
 

@@ -8,7 +8,7 @@ import {
   writeFramesHeader,
   writeGreeting,
   writeState,
-} from "../../src/viewer/core/relay/index.ts";
+} from "#viewer/core/relay/index.ts";
 import type { FrameRing } from "./feed.ts";
 
 export interface FrameBatch {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { backoffDelay } from "../../src/viewer/core/base/index.ts";
-import { brokenEnd } from "../../tests/support/relay/simulated-exporter.ts";
-import { createManualClock } from "../../tests/support/server/manual-clock.ts";
+import { backoffDelay } from "#viewer/core/base/index.ts";
+import { brokenEnd } from "#tests/support/relay/simulated-exporter.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import type { ExporterHandlers } from "../exporter/exporter-client.ts";
 import { createRelayLog } from "./relay-log.ts";
 import { BUSY_FRAMES, UPSTREAM_SILENCE_MS, Upstream, Upstreams } from "./upstream.ts";

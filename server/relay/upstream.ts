@@ -1,16 +1,9 @@
 /** The relay's connections to its exporters: their log events, counters and health. */
-import { duration, instant } from "../../src/viewer/core/base/index.ts";
-import {
-  HeartbeatPace,
-  freshnessOf,
-} from "../../src/workbench/core/stream/failure-detector/index.ts";
-import {
-  type Handover,
-  type LinkHandlers,
-  Merger,
-} from "../../src/workbench/core/stream/merge/index.ts";
-import { type DecodeResult, decode } from "../../src/viewer/core/protocol/index.ts";
-import type { ExporterLink, Past } from "../../src/viewer/core/relay/index.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import { HeartbeatPace, freshnessOf } from "#workbench/core/stream/failure-detector/index.ts";
+import { type Handover, type LinkHandlers, Merger } from "#workbench/core/stream/merge/index.ts";
+import { type DecodeResult, decode } from "#viewer/core/protocol/index.ts";
+import type { ExporterLink, Past } from "#viewer/core/relay/index.ts";
 import { measureDelay } from "../exporter/measure-delay.ts";
 import { type ConnectExporter, connectToExporter } from "../exporter/exporter-client.ts";
 import { type ReconnectOptions, ReconnectingClient } from "../exporter/reconnecting-client.ts";

@@ -1,6 +1,6 @@
 /** The process as a command sees it, so that tests can run commands without one. */
 import type { Readable } from "node:stream";
-import { terminalText } from "../../src/viewer/core/base/index.ts";
+import { terminalText } from "#viewer/core/base/index.ts";
 
 export interface Io {
   /** Prints a line to stdout, for scripts. Control characters are escaped. */

@@ -1,6 +1,6 @@
 /** The options of every command that listens: its address, and who may connect. */
 import { type Command, Option } from "commander";
-import { type Result, TOKEN_PARAMETER, ok } from "../../src/viewer/core/base/index.ts";
+import { type Result, TOKEN_PARAMETER, ok } from "#viewer/core/base/index.ts";
 import {
   type AccessGuard,
   TOKEN_VARIABLE,

@@ -1,6 +1,6 @@
 /** Parses the values of options. Each returns a usable value, or throws a sentence for the user. */
 import { InvalidArgumentError } from "commander";
-import { parseAddresses } from "../../src/viewer/core/base/index.ts";
+import { parseAddresses } from "#viewer/core/base/index.ts";
 import { HOST, exporterUrl, hostInUrl } from "../http/address.ts";
 
 export function port(text: string): number {

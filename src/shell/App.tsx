@@ -1,55 +1,48 @@
 /** The whole page: the start page, a lesson, the playground, or the workbench with a source. */
 import { useEffect, useMemo, useState } from "react";
-import type { GraphModel } from "../viewer/app/graph/index.ts";
-import { useStartButton } from "../workbench/app/clicker/index.ts";
-import { readAddress } from "../workbench/app/browser/index.ts";
-import type { Actions, AppStore } from "../workbench/app/store/index.ts";
-import { describeVoters } from "../workbench/app/summary/win-summary.ts";
-import { pageText } from "../workbench/app/ui/page.text.ts";
-import { ErrorMessage } from "../workbench/app/ui/ErrorMessage.tsx";
-import { passFocusOn } from "../workbench/app/ui/pass-focus-on.ts";
-import {
-  PageProvider,
-  useActions,
-  usePageKey,
-  useAppStore,
-} from "../workbench/app/ui/page/index.ts";
-import { useIsProjected } from "../workbench/app/ui/projector.ts";
+import type { GraphModel } from "#viewer/app/graph/index.ts";
+import { useStartButton } from "#workbench/app/clicker/index.ts";
+import { readAddress } from "#workbench/app/browser/index.ts";
+import type { Actions, AppStore } from "#workbench/app/store/index.ts";
+import { describeVoters } from "#workbench/app/summary/win-summary.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { ErrorMessage } from "#workbench/app/ui/ErrorMessage.tsx";
+import { passFocusOn } from "#workbench/app/ui/pass-focus-on.ts";
+import { PageProvider, useActions, usePageKey, useAppStore } from "#workbench/app/ui/page/index.ts";
+import { useIsProjected } from "#workbench/app/ui/projector.ts";
 import { type ScreenName, selectScreen } from "./select-screen.ts";
 import { Workbench } from "./Workbench.tsx";
-import type { HelpScreen } from "../workbench/app/help/HelpDialog.tsx";
-import { useSequenceSettings } from "../workbench/app/sequence/index.ts";
-import { ClosedFiles, StartPage } from "../workbench/app/start/index.ts";
-import { lazyPart } from "../workbench/app/ui/lazy-part.tsx";
-import { LinkRequest } from "../workbench/app/access/LinkRequest.tsx";
-import { RecordingEndDialog } from "../workbench/app/capture/RecordingEndDialog.tsx";
-import { DropTarget } from "../workbench/app/files/DropTarget.tsx";
-import { OpeningNotice } from "../workbench/app/files/LoadingBar.tsx";
+import type { HelpScreen } from "#workbench/app/help/HelpDialog.tsx";
+import { useSequenceSettings } from "#workbench/app/sequence/index.ts";
+import { ClosedFiles, StartPage } from "#workbench/app/start/index.ts";
+import { lazyPart } from "#workbench/app/ui/lazy-part.tsx";
+import { LinkRequest } from "#workbench/app/access/LinkRequest.tsx";
+import { RecordingEndDialog } from "#workbench/app/capture/RecordingEndDialog.tsx";
+import { DropTarget } from "#workbench/app/files/DropTarget.tsx";
+import { OpeningNotice } from "#workbench/app/files/LoadingBar.tsx";
 
 // These parts are loaded only when they are first shown.
 const HelpDialog = lazyPart(
-  async () => (await import("../workbench/app/help/HelpDialog.tsx")).HelpDialog,
+  async () => (await import("#workbench/app/help/HelpDialog.tsx")).HelpDialog,
 );
 const ClassroomShare = lazyPart(
-  async () => (await import("../classroom/app/class-share/index.ts")).ClassroomShare,
+  async () => (await import("#classroom/app/class-share/index.ts")).ClassroomShare,
 );
 const LessonDriver = lazyPart(
-  async () => (await import("../classroom/app/lessons/index.ts")).LessonDriver,
+  async () => (await import("#classroom/app/lessons/index.ts")).LessonDriver,
 );
 const LessonList = lazyPart(
-  async () => (await import("../classroom/app/lessons/index.ts")).LessonList,
+  async () => (await import("#classroom/app/lessons/index.ts")).LessonList,
 );
 const LessonPage = lazyPart(
-  async () => (await import("../classroom/app/lessons/index.ts")).LessonPage,
+  async () => (await import("#classroom/app/lessons/index.ts")).LessonPage,
 );
-const OwnRaft = lazyPart(
-  async () => (await import("../classroom/app/own-raft/OwnRaft.tsx")).OwnRaft,
-);
+const OwnRaft = lazyPart(async () => (await import("#classroom/app/own-raft/OwnRaft.tsx")).OwnRaft);
 const Playground = lazyPart(
-  async () => (await import("../classroom/app/playground/Playground.tsx")).Playground,
+  async () => (await import("#classroom/app/playground/Playground.tsx")).Playground,
 );
 const SideBySide = lazyPart(
-  async () => (await import("../workbench/app/compare/side-by-side/SideBySide.tsx")).SideBySide,
+  async () => (await import("#workbench/app/compare/side-by-side/SideBySide.tsx")).SideBySide,
 );
 
 interface AppProps {

@@ -5,8 +5,8 @@
  * page says what it is.
  */
 import { Component, type ReactNode } from "react";
-import { describeFailure } from "../workbench/app/browser/index.ts";
-import { pageText } from "../workbench/app/ui/page.text.ts";
+import { describeFailure } from "#workbench/app/browser/index.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 import "./page-failure.css";
 
 /** An error that follows another within this time is shown instead of being tried again. */

@@ -2,18 +2,18 @@
  * The views that share the graph's area, and their switch: the sequence, and the replicated log or
  * the latest messages.
  */
-import { eventsText } from "../workbench/app/panels/events/events.text.ts";
-import { LatestPane, useLatestPane } from "../workbench/app/panels/events/index.ts";
-import { setLogFolded } from "../workbench/app/replicated-log/log-visibility.ts";
-import { useLogVisibility } from "../workbench/app/replicated-log/use-log-visibility.ts";
-import { ViewSwitch, setViewMode, useSequenceSettings } from "../workbench/app/sequence/index.ts";
-import { writeInView } from "../workbench/app/store/index.ts";
-import { Button } from "../workbench/app/ui/controls/index.ts";
-import { pageText } from "../workbench/app/ui/page.text.ts";
-import { useAppStore, usePage } from "../workbench/app/ui/page/index.ts";
-import { useIsProjected } from "../workbench/app/ui/projector.ts";
-import { LogPane } from "../workbench/app/replicated-log/LogPane.tsx";
-import { ErrorBoundary } from "../workbench/app/ui/ErrorBoundary.tsx";
+import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { LatestPane, useLatestPane } from "#workbench/app/panels/events/index.ts";
+import { setLogFolded } from "#workbench/app/replicated-log/log-visibility.ts";
+import { useLogVisibility } from "#workbench/app/replicated-log/use-log-visibility.ts";
+import { ViewSwitch, setViewMode, useSequenceSettings } from "#workbench/app/sequence/index.ts";
+import { writeInView } from "#workbench/app/store/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { useAppStore, usePage } from "#workbench/app/ui/page/index.ts";
+import { useIsProjected } from "#workbench/app/ui/projector.ts";
+import { LogPane } from "#workbench/app/replicated-log/LogPane.tsx";
+import { ErrorBoundary } from "#workbench/app/ui/ErrorBoundary.tsx";
 
 export function Views() {
   const { store, actions } = usePage();

@@ -1,8 +1,8 @@
 /** An exporter's token opens doors: it goes to the exporter, and is neither kept nor shown. */
 import { expect, it } from "vitest";
 import { createApp } from "./create-app.ts";
-import { FakeEnvironment } from "../../tests/support/app/fake-environment.ts";
-import { createPreferences } from "../workbench/app/browser/index.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { createPreferences } from "#workbench/app/browser/index.ts";
 
 const FAR = "ws://raft.example:10100/";
 

@@ -1,30 +1,30 @@
 /** A page that reads an exporter without `ts` late says so, and so do the data that it exports. */
 import { describe, expect, it } from "vitest";
-import { shownIn } from "../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
-import { verdictAt } from "../../tests/support/verdicts.ts";
+import { shownIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { verdictAt } from "#tests/support/verdicts.ts";
 import {
   type RecordedLine,
   createTap,
   liveKeyframe,
   openingLines,
-} from "../workbench/app/capture/recorded-line.ts";
+} from "#workbench/app/capture/recorded-line.ts";
 import {
   LINE,
   createLineWriter,
   headerLine,
   readDelay,
   readRecording,
-} from "../workbench/core/stream/recording/index.ts";
-import { shareRecording } from "../workbench/core/stream/sharing/index.ts";
-import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
-import { cardSentence } from "../workbench/app/incidents/cards/incident-cards.ts";
-import { incidentExportOf } from "../workbench/app/share/session-report.ts";
-import { sessionHistory } from "../workbench/app/store/index.ts";
-import { START } from "../viewer/core/base/index.ts";
-import { summaryOf } from "../workbench/core/history/tell/figures/index.ts";
-import { reportCsv, reportJson } from "../workbench/core/history/tell/report/report.ts";
+} from "#workbench/core/stream/recording/index.ts";
+import { shareRecording } from "#workbench/core/stream/sharing/index.ts";
+import { watchExporter } from "#tests/support/app/watched-exporter.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { cardSentence } from "#workbench/app/incidents/cards/incident-cards.ts";
+import { incidentExportOf } from "#workbench/app/share/session-report.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { summaryOf } from "#workbench/core/history/tell/figures/index.ts";
+import { reportCsv, reportJson } from "#workbench/core/history/tell/report/report.ts";
 
 const READ_BEHIND = "This was read while the page was behind, so its times are uncertain.";
 

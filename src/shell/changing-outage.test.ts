@@ -1,7 +1,7 @@
 /** A card about an outage that lasts counts the voters as the header does. */
 import { expect, it } from "vitest";
-import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
-import { cardSentence } from "../workbench/app/incidents/cards/incident-cards.ts";
+import { watchExporter } from "#tests/support/app/watched-exporter.ts";
+import { cardSentence } from "#workbench/app/incidents/cards/incident-cards.ts";
 
 it("counts the voters as they are now, and afterwards as they were at the worst", () => {
   const states = ["leader", "follower", "follower", "follower", "follower"];

@@ -1,12 +1,12 @@
 /** What the page says of the demo, held against the simulator's world. */
 import { expect, it } from "vitest";
-import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
-import { anyWin } from "../../tests/support/core/wins.ts";
-import { requireValue } from "../viewer/core/base/index.ts";
-import { isCut, leaderOf } from "../classroom/core/simulation/index.ts";
-import { summarize } from "../workbench/app/summary/summarize.ts";
-import { partitionInView } from "../workbench/app/store/index.ts";
-import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
+import { watchDemo } from "#tests/support/app/demo-fixture.ts";
+import { anyWin } from "#tests/support/core/wins.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { isCut, leaderOf } from "#classroom/core/simulation/index.ts";
+import { summarize } from "#workbench/app/summary/summarize.ts";
+import { partitionInView } from "#workbench/app/store/index.ts";
+import { connectionOf, buildStatusLine } from "#workbench/app/ui/status/index.ts";
 
 const numbersIn = (text = "") => [...text.matchAll(/node-(\d+)/g)].map(([, id]) => Number(id));
 

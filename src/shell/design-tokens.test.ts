@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { PROBLEM_COLORS } from "../workbench/core/picture/problems/problem-look.ts";
+import { PROBLEM_COLORS } from "#workbench/core/picture/problems/problem-look.ts";
 import {
   ENTRY_FILL,
   GOLD,
@@ -8,8 +8,8 @@ import {
   TERM_TINT,
   inkOn,
   termColor,
-} from "../viewer/core/picture/theme/index.ts";
-import { TIMELINE_COLORS } from "../workbench/app/timeline/canvas/text-painter.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import { TIMELINE_COLORS } from "#workbench/app/timeline/canvas/text-painter.ts";
 
 const css = readFileSync(new URL("../workbench/app/ui/styles/tokens.css", import.meta.url), "utf8");
 

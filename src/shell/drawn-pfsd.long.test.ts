@@ -1,10 +1,10 @@
 /** What the running picture shows of a write and of a healed split on real pfsd. */
 import { expect, it } from "vitest";
-import { drawnPage } from "../../tests/support/app/drawn-page.ts";
-import { ViewedPage } from "../../tests/verification/faults/lectures/surfaces.ts";
-import { readExporter } from "../../tests/verification/laws/runs.ts";
-import { logInView } from "../workbench/app/replicated-log/log-in-view.ts";
-import { drawnState } from "../workbench/app/store/drawing.ts";
+import { drawnPage } from "#tests/support/app/drawn-page.ts";
+import { ViewedPage } from "#tests/verification/faults/lectures/surfaces.ts";
+import { readExporter } from "#tests/verification/laws/runs.ts";
+import { logInView } from "#workbench/app/replicated-log/log-in-view.ts";
+import { drawnState } from "#workbench/app/store/drawing.ts";
 
 const { start = 0, stream } = readExporter(
   "tests/fixtures/lectures",

@@ -1,9 +1,9 @@
 /** Changes of leader and of members are told, even if their time is not known. */
 import { describe, expect, it } from "vitest";
-import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
-import { ALL, calmStream } from "../../tests/support/plain-stream.ts";
-import { verdictAt } from "../../tests/support/verdicts.ts";
-import { instant } from "../viewer/core/base/index.ts";
+import { watchExporter } from "#tests/support/app/watched-exporter.ts";
+import { ALL, calmStream } from "#tests/support/plain-stream.ts";
+import { verdictAt } from "#tests/support/verdicts.ts";
+import { instant } from "#viewer/core/base/index.ts";
 
 describe("after a reconnection", () => {
   const back = () => calmStream().isAway(30_000, 34_000);

@@ -1,7 +1,7 @@
 /** While its cluster has no leader, a plain exporter has nothing to send. The connection is fine. */
 import { describe, expect, it } from "vitest";
-import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
-import { AlarmMonitor } from "../workbench/app/incidents/alarms/alarm-monitor.ts";
+import { watchExporter } from "#tests/support/app/watched-exporter.ts";
+import { AlarmMonitor } from "#workbench/app/incidents/alarms/alarm-monitor.ts";
 
 const WAITING = { pill: "Waiting", offersReconnect: false };
 const NO_DATA = { pill: "No data", offersReconnect: true };

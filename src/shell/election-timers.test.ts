@@ -1,12 +1,12 @@
 /** The election timers of real members, from the stream to the ring, the words and the step. */
 import { describe, expect, it } from "vitest";
-import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
-import { BUT_ASH, calmStream } from "../../tests/support/plain-stream.ts";
-import { findStep, nameSteps } from "../workbench/app/slow-motion/step-links.ts";
-import { instant } from "../viewer/core/base/index.ts";
-import { findOverdueHeartbeats } from "../viewer/core/picture/scene/overdue-heartbeats.ts";
-import { type Message, type Origin, encode } from "../viewer/core/protocol/index.ts";
+import { replaysIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { BUT_ASH, calmStream } from "#tests/support/plain-stream.ts";
+import { findStep, nameSteps } from "#workbench/app/slow-motion/step-links.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { findOverdueHeartbeats } from "#viewer/core/picture/scene/overdue-heartbeats.ts";
+import { type Message, type Origin, encode } from "#viewer/core/protocol/index.ts";
 
 const RANGE = { electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 3_000 };
 const KINDS = ["example/raft", "pfsd", "hashicorp/raft"];

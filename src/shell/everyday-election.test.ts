@@ -4,9 +4,9 @@
  * keep-alives.
  */
 import { expect, it } from "vitest";
-import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
-import { SEED } from "../../tests/support/core/seed.ts";
-import { duration, formatDuration, randomFrom } from "../viewer/core/base/index.ts";
+import { watchExporter } from "#tests/support/app/watched-exporter.ts";
+import { SEED } from "#tests/support/core/seed.ts";
+import { duration, formatDuration, randomFrom } from "#viewer/core/base/index.ts";
 
 const HEARTBEAT_MS = [50, 2_000] as const;
 const CALM_MS = [5_000, 600_000] as const;

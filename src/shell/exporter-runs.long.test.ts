@@ -1,10 +1,10 @@
 /** Holds the page against recordings of exporters, also in the middle of each trouble. */
 import { expect, it } from "vitest";
-import { watchRun } from "../../tests/support/app/exporter-runs.ts";
-import { ANY_NUMBER, pattern, toldWin, winSource } from "../../tests/support/core/wins.ts";
-import { PastStreamState } from "../workbench/core/history/playhead/index.ts";
-import { nodeStatusText } from "../viewer/core/picture/labels/index.ts";
-import { allProblems, ongoingProblems } from "../workbench/app/store/problems.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { ANY_NUMBER, pattern, toldWin, winSource } from "#tests/support/core/wins.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
+import { nodeStatusText } from "#viewer/core/picture/labels/index.ts";
+import { allProblems, ongoingProblems } from "#workbench/app/store/problems.ts";
 
 it.each([
   ["idle", "08:40:40", /^Connected . node-1 leads .* roles as of 40 s ago$/],

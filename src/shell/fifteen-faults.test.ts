@@ -1,8 +1,8 @@
 /** A lecture on five real pfsd daemons, in which several faults came right after an election. */
 import { expect, test } from "vitest";
-import { watchRun } from "../../tests/support/app/exporter-runs.ts";
-import { replayOf, sessionElections } from "../workbench/app/slow-motion/index.ts";
-import { cutsInSlowMotion } from "../workbench/app/store/replay-cuts.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { replayOf, sessionElections } from "#workbench/app/slow-motion/index.ts";
+import { cutsInSlowMotion } from "#workbench/app/store/replay-cuts.ts";
 
 const RUN = "../lectures/pfsd-fifteen-faults";
 

@@ -1,11 +1,11 @@
 /** A winner whose role is reported after its first entries, in `history` and on the page. */
 import { expect, it } from "vitest";
-import { shownIn } from "../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
-import { lateRun } from "../../tests/support/core/late-runs.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
-import { readRecording } from "../workbench/core/stream/recording/index.ts";
-import { RecordingHistory, reportOfRecording } from "../diagnosis/core/answer/index.ts";
+import { shownIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { lateRun } from "#tests/support/core/late-runs.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { readRecording } from "#workbench/core/stream/recording/index.ts";
+import { RecordingHistory, reportOfRecording } from "#diagnosis/core/answer/index.ts";
 
 const ENTRIES = [...readRecording(lateRun("role-after-messages"))];
 

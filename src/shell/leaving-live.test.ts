@@ -1,15 +1,10 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { instant } from "../viewer/core/base/index.ts";
-import { encode } from "../viewer/core/protocol/index.ts";
-import {
-  REMOTE_URL,
-  SERVED_URL,
-  startApp,
-  startLiveApp,
-} from "../../tests/support/app/app-fixture.ts";
-import { CAPTURE } from "../../tests/support/core/index.ts";
-import { describeFailure } from "../workbench/app/browser/index.ts";
-import { SessionController } from "../workbench/app/store/session-controller.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { REMOTE_URL, SERVED_URL, startApp, startLiveApp } from "#tests/support/app/app-fixture.ts";
+import { CAPTURE } from "#tests/support/core/index.ts";
+import { describeFailure } from "#workbench/app/browser/index.ts";
+import { SessionController } from "#workbench/app/store/session-controller.ts";
 
 describe("a live session behind a sample", () => {
   it("goes on unseen, and comes back with its history and markers", async () => {

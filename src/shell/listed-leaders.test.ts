@@ -1,6 +1,6 @@
 /** Who leads, and since when, where a list without terms lags behind the members' messages. */
 import { describe, expect, it } from "vitest";
-import { ALL, BUT_ASH, calmStream, plainStream } from "../../tests/support/plain-stream.ts";
+import { ALL, BUT_ASH, calmStream, plainStream } from "#tests/support/plain-stream.ts";
 
 describe("the own view of a leader that stops", () => {
   const stopped = () => calmStream({ current: "ash", reply: "" });

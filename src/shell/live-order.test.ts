@@ -1,11 +1,11 @@
 /** What a running picture shows of an election and a write that take a few milliseconds. */
 import { describe, expect, it } from "vitest";
-import { watch } from "../../tests/support/app/watched-cluster.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
-import { openPlayhead } from "../workbench/app/playback/past-playhead.ts";
-import { Drawing } from "../workbench/app/store/drawing.ts";
-import { instant } from "../viewer/core/base/index.ts";
-import { leadersOf } from "../viewer/core/cluster/index.ts";
+import { watch } from "#tests/support/app/watched-cluster.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { openPlayhead } from "#workbench/app/playback/past-playhead.ts";
+import { Drawing } from "#workbench/app/store/drawing.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { leadersOf } from "#viewer/core/cluster/index.ts";
 
 describe("an election", () => {
   it.each([1, 0])("fills the ring before the crown, if a message takes %i ms", (gapMs) => {

@@ -1,10 +1,10 @@
 /** What a running picture says of who voted, who has lost, who has won, and why. */
 import { describe, expect, it } from "vitest";
-import { watch } from "../../tests/support/app/watched-cluster.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
-import { heldPosition } from "../workbench/app/store/drawing.ts";
-import { createLatestIndex } from "../workbench/app/panels/events/latest-index.ts";
-import { describeVoters } from "../workbench/app/summary/win-summary.ts";
+import { watch } from "#tests/support/app/watched-cluster.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { heldPosition } from "#workbench/app/store/drawing.ts";
+import { createLatestIndex } from "#workbench/app/panels/events/latest-index.ts";
+import { describeVoters } from "#workbench/app/summary/win-summary.ts";
 
 /** Five members with terms, whose leader a has just gone down. */
 function afterCrash(first: object = {}) {

@@ -1,14 +1,14 @@
 /** A page that was away gets the elections that it missed, once, unless it has cleared them. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { fakeStorage, startApp } from "../../tests/support/app/app-fixture.ts";
-import { FakeEnvironment } from "../../tests/support/app/fake-environment.ts";
-import { instant, requireValue } from "../viewer/core/base/index.ts";
-import { detailOf } from "../viewer/core/picture/labels/label-text.ts";
-import { type Message, encode } from "../viewer/core/protocol/index.ts";
-import { type ExporterLink, writePast } from "../viewer/core/relay/index.ts";
-import { startAfresh } from "../workbench/app/afresh/start-afresh.ts";
-import { sessionHistory } from "../workbench/app/store/index.ts";
-import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
+import { fakeStorage, startApp } from "#tests/support/app/app-fixture.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
+import { detailOf } from "#viewer/core/picture/labels/label-text.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
+import { type ExporterLink, writePast } from "#viewer/core/relay/index.ts";
+import { startAfresh } from "#workbench/app/afresh/start-afresh.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { connectionOf, buildStatusLine } from "#workbench/app/ui/status/index.ts";
 
 const HOSTS = ["a", "b", "c"];
 const urlOf = (host: string): string => `ws://${host}:10100/`;

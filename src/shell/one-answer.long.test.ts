@@ -1,15 +1,15 @@
 /** The page and the commands judge recordings of exporters rightly, and alike. */
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
-import { watchRun } from "../../tests/support/app/exporter-runs.ts";
-import { readRun } from "../../tests/support/server/exporter-runs.ts";
-import { RecordingHistory, answerOf, reportOfRecording } from "../diagnosis/core/answer/index.ts";
-import { readRecording } from "../workbench/core/stream/recording/index.ts";
-import { describeHealth } from "../workbench/app/ui/status/health.ts";
-import { ongoingProblems } from "../workbench/app/store/index.ts";
-import { encode } from "../viewer/core/protocol/index.ts";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
-import { listedProblems } from "../workbench/app/ui/session-history.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { RecordingHistory, answerOf, reportOfRecording } from "#diagnosis/core/answer/index.ts";
+import { readRecording } from "#workbench/core/stream/recording/index.ts";
+import { describeHealth } from "#workbench/app/ui/status/health.ts";
+import { ongoingProblems } from "#workbench/app/store/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { listedProblems } from "#workbench/app/ui/session-history.ts";
 
 const RUNS = readdirSync(new URL("../../tests/fixtures/exporter-runs", import.meta.url)).flatMap(
   (file) => /^(.*)\.ndjson\.gz$/.exec(file)?.[1] ?? [],

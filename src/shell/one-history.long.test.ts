@@ -1,24 +1,24 @@
 /** Logs and their recording, the page and the command line, cards and report: all tell the same. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
-import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
-import { type LogLines, readLines, sampleLogs } from "../../tests/support/server/log-samples.ts";
-import { byFile, trueOutages } from "../../tests/support/server/true-outages.ts";
-import { instant } from "../viewer/core/base/index.ts";
-import { MessageHistory } from "../workbench/core/history/intake/index.ts";
-import { episodeExplanations } from "../workbench/core/history/tell/cards/index.ts";
-import { reportCsv } from "../workbench/core/history/tell/report/report.ts";
-import { historyOf, recordingText } from "../diagnosis/core/logs/index.ts";
-import { explanationsOf } from "../diagnosis/core/logs/recording/explanations.ts";
-import { decode } from "../viewer/core/protocol/index.ts";
-import { incidentExportOf } from "../workbench/app/share/session-report.ts";
-import { cardSentence, incidentCards } from "../workbench/app/incidents/cards/incident-cards.ts";
-import { sessionHistory } from "../workbench/app/store/index.ts";
-import { shortOrLong } from "../../tests/support/core/long.ts";
-import { parseRecording } from "../../tests/support/core/parse-recording.ts";
-import { pattern, toldSight, toldStep, toldWin, winSource } from "../../tests/support/core/wins.ts";
+import { replaysIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { etcdLine } from "#tests/support/app/logs-fixture.ts";
+import { type LogLines, readLines, sampleLogs } from "#tests/support/server/log-samples.ts";
+import { byFile, trueOutages } from "#tests/support/server/true-outages.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { MessageHistory } from "#workbench/core/history/intake/index.ts";
+import { episodeExplanations } from "#workbench/core/history/tell/cards/index.ts";
+import { reportCsv } from "#workbench/core/history/tell/report/report.ts";
+import { historyOf, recordingText } from "#diagnosis/core/logs/index.ts";
+import { explanationsOf } from "#diagnosis/core/logs/recording/explanations.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { incidentExportOf } from "#workbench/app/share/session-report.ts";
+import { cardSentence, incidentCards } from "#workbench/app/incidents/cards/incident-cards.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
+import { pattern, toldSight, toldStep, toldWin, winSource } from "#tests/support/core/wins.ts";
 
 function opened(lines: LogLines) {
   const logs = readLines(lines);

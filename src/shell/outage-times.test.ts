@@ -1,16 +1,10 @@
 /** When an outage begins and ends, if the exporter reports the leader's loss late, or pauses. */
 import { describe, expect, it } from "vitest";
-import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
-import {
-  ALL,
-  BUT_ASH,
-  type Habits,
-  calmStream,
-  plainStream,
-} from "../../tests/support/plain-stream.ts";
-import { toldWin } from "../../tests/support/core/wins.ts";
-import { sessionHistory } from "../workbench/app/store/index.ts";
-import { summaryOf } from "../workbench/core/history/tell/figures/index.ts";
+import { replaysIn } from "#tests/support/app/exporter-runs.ts";
+import { ALL, BUT_ASH, type Habits, calmStream, plainStream } from "#tests/support/plain-stream.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { summaryOf } from "#workbench/core/history/tell/figures/index.ts";
 
 type Script = ReturnType<typeof plainStream>;
 

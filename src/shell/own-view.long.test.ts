@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { startApp } from "../../tests/support/app/app-fixture.ts";
-import { replayOf, sessionElections } from "../workbench/app/slow-motion/index.ts";
-import { instant } from "../viewer/core/base/index.ts";
-import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
+import { startApp } from "#tests/support/app/app-fixture.ts";
+import { replayOf, sessionElections } from "#workbench/app/slow-motion/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { connectionOf, buildStatusLine } from "#workbench/app/ui/status/index.ts";
 
 async function open(name: string) {
   const { app, environment, state } = startApp();

@@ -1,6 +1,6 @@
 /** `window.raftglass`: lets browser tests read the page's state, and wait until nothing moves. */
-import { memoizeWeak } from "../viewer/core/base/index.ts";
-import type { EventLog } from "../viewer/core/event-log/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import type { RunningApp } from "./create-app.ts";
 
 interface NameBox {

@@ -1,7 +1,7 @@
 /** A member that wakes up may get by with the entries that waited for it, and take its own snapshot. */
 import { expect, test } from "vitest";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
-import { wireOf } from "../../tests/verification/laws/stream.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { wireOf } from "#tests/verification/laws/stream.ts";
 
 test.each([
   { entryCount: 4, success: true, installed: [] },

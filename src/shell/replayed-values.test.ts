@@ -1,9 +1,9 @@
 /** Slow motion shows the values and requests of its step, and not those of the present. */
 import { expect, test } from "vitest";
-import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
-import { writeReplayOf } from "../workbench/app/slow-motion/writes.ts";
-import { reportsInView } from "../workbench/app/store/slide-in-view.ts";
-import { requestsOf, storedValueOf } from "../viewer/core/clients/index.ts";
+import { watchDemo } from "#tests/support/app/demo-fixture.ts";
+import { writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import { reportsInView } from "#workbench/app/store/slide-in-view.ts";
+import { requestsOf, storedValueOf } from "#viewer/core/clients/index.ts";
 
 test("nobody holds a write's value, or is told of it, before the step that commits it", () => {
   const { app, environment } = watchDemo(5, 1);

@@ -1,22 +1,17 @@
 /** The page believes the cuts that a demo lists, with their dates, and infers no others. */
 import { expect, test } from "vitest";
-import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
-import { shownIn } from "../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
-import { readRun } from "../../tests/support/server/exporter-runs.ts";
-import { verdictAt } from "../../tests/support/verdicts.ts";
-import { drawnCutLinks, partitionInView } from "../workbench/app/store/partition-in-view.ts";
-import { sessionHistory } from "../workbench/app/store/index.ts";
-import { assess } from "../viewer/core/cluster/index.ts";
-import { instant } from "../viewer/core/base/index.ts";
-import {
-  type Message,
-  type ReportedCut,
-  encode,
-  readOrigin,
-} from "../viewer/core/protocol/index.ts";
-import { commitText } from "../workbench/core/stream/partitions/index.ts";
-import { originOf } from "../../tests/support/core/origins.ts";
+import { watchDemo } from "#tests/support/app/demo-fixture.ts";
+import { shownIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { verdictAt } from "#tests/support/verdicts.ts";
+import { drawnCutLinks, partitionInView } from "#workbench/app/store/partition-in-view.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { assess } from "#viewer/core/cluster/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, type ReportedCut, encode, readOrigin } from "#viewer/core/protocol/index.ts";
+import { commitText } from "#workbench/core/stream/partitions/index.ts";
+import { originOf } from "#tests/support/core/origins.ts";
 
 const EPOCH = 1_800_000_000_000;
 

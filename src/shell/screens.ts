@@ -11,8 +11,8 @@ import {
   showAddress,
   updateAddress,
   writeNote,
-} from "../workbench/app/browser/index.ts";
-import type { SourceName, AppState, Session } from "../workbench/app/store/index.ts";
+} from "#workbench/app/browser/index.ts";
+import type { SourceName, AppState, Session } from "#workbench/app/store/index.ts";
 
 /** The number of sources whose files or tokens are kept in memory, so that Back can reopen them. */
 const REMEMBERED_SOURCES = 12;

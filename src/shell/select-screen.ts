@@ -1,6 +1,6 @@
 /** Decides which of the page's screens the state calls for. */
-import { LECTURE_RUN } from "../workbench/app/browser/index.ts";
-import type { AppState } from "../workbench/app/store/index.ts";
+import { LECTURE_RUN } from "#workbench/app/browser/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
 
 export type ScreenName = "start" | "cluster" | "lesson" | "playground" | "test";
 

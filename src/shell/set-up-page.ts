@@ -1,6 +1,6 @@
 /** Applies the options in the page's address, keeps its title current, and caches it. */
-import { holdRecordingUntilSeen } from "../workbench/app/embed/hold-recording.ts";
-import { isFramed } from "../viewer/app/input/focus.ts";
+import { holdRecordingUntilSeen } from "#workbench/app/embed/hold-recording.ts";
+import { isFramed } from "#viewer/app/input/focus.ts";
 import type { RunningApp } from "./create-app.ts";
 import {
   LECTURE_RUN,
@@ -8,14 +8,14 @@ import {
   readAddress,
   readMetaTag,
   awaitFirstSight,
-} from "../workbench/app/browser/index.ts";
+} from "#workbench/app/browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
-import { followReplayLinks } from "../workbench/app/slow-motion/index.ts";
-import { hostAndPort } from "../viewer/app/socket/index.ts";
-import { type AppState, watchedUrl } from "../workbench/app/store/index.ts";
-import { openSharedAtIncident } from "../workbench/app/share/open-at-incident.ts";
-import { embed } from "../workbench/app/embed/embed.ts";
-import { cacheForOffline, openLaunchedFiles } from "../workbench/app/offline/offline.ts";
+import { followReplayLinks } from "#workbench/app/slow-motion/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
+import { type AppState, watchedUrl } from "#workbench/app/store/index.ts";
+import { openSharedAtIncident } from "#workbench/app/share/open-at-incident.ts";
+import { embed } from "#workbench/app/embed/embed.ts";
+import { cacheForOffline, openLaunchedFiles } from "#workbench/app/offline/offline.ts";
 
 export function setUpPage(app: RunningApp): void {
   const { store, actions } = app;

@@ -1,16 +1,16 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { type AppOptions, fakeStorage, startApp } from "../../tests/support/app/app-fixture.ts";
-import { START, instant, requireValue } from "../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce, snapshotFrame } from "../viewer/core/cluster/index.ts";
-import { decode, encode } from "../viewer/core/protocol/index.ts";
-import { writePast } from "../viewer/core/relay/index.ts";
+import { type AppOptions, fakeStorage, startApp } from "#tests/support/app/app-fixture.ts";
+import { START, instant, requireValue } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce, snapshotFrame } from "#viewer/core/cluster/index.ts";
+import { decode, encode } from "#viewer/core/protocol/index.ts";
+import { writePast } from "#viewer/core/relay/index.ts";
 import {
   describeOtherExporters,
   offerExporters,
-} from "../workbench/app/incidents/alarms/other-exporters.ts";
-import { watchedUrl, sessionHistory } from "../workbench/app/store/index.ts";
+} from "#workbench/app/incidents/alarms/other-exporters.ts";
+import { watchedUrl, sessionHistory } from "#workbench/app/store/index.ts";
 
 const urlOf = (host: string): string => `ws://${host}:10100/`;
 const HOSTS = ["a", "b", "c"];

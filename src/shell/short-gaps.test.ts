@@ -1,14 +1,14 @@
 /** Incidents go on through a short gap, if the cluster is the same on both sides. */
 import { describe, expect, it } from "vitest";
-import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../tests/support/app/fake-session.ts";
-import { playedWithReloads } from "../../tests/support/app/gap-fixture.ts";
-import { cardSentence, incidentCards } from "../workbench/app/incidents/cards/incident-cards.ts";
-import { linkClock, numberAcrossGaps } from "../workbench/app/slow-motion/step-links.ts";
-import { type Session, sessionHistory } from "../workbench/app/store/index.ts";
-import { instant, requireValue } from "../viewer/core/base/index.ts";
-import { summaryOf } from "../workbench/core/history/tell/figures/index.ts";
-import { encode } from "../viewer/core/protocol/index.ts";
+import { replaysIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { playedWithReloads } from "#tests/support/app/gap-fixture.ts";
+import { cardSentence, incidentCards } from "#workbench/app/incidents/cards/incident-cards.ts";
+import { linkClock, numberAcrossGaps } from "#workbench/app/slow-motion/step-links.ts";
+import { type Session, sessionHistory } from "#workbench/app/store/index.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
+import { summaryOf } from "#workbench/core/history/tell/figures/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 
 const nodesOf = (states: readonly string[]) =>
   states.map((state, index) => ({ uuid: `n${index}`, state }));

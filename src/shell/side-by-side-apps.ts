@@ -11,9 +11,9 @@ import {
   updateAddress,
   writeNote,
   writeStored,
-} from "../workbench/app/browser/index.ts";
-import { addressOfRecording } from "../workbench/app/browser/links.ts";
-import { createServedEnvironment } from "../workbench/app/sources/index.ts";
+} from "#workbench/app/browser/index.ts";
+import { addressOfRecording } from "#workbench/app/browser/links.ts";
+import { createServedEnvironment } from "#workbench/app/sources/index.ts";
 
 const TOO_MANY_RECORDINGS =
   "The link names more than two recordings, and no more than two can be side by side: " +

@@ -1,6 +1,6 @@
 /** The header says how many failures a simulated cluster tolerates. */
 import { describe, expect, it } from "vitest";
-import { instant } from "../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type Action,
   worldAfter,
@@ -10,9 +10,9 @@ import {
   inMilliseconds,
   seconds,
   setupOf,
-} from "../classroom/core/simulation/index.ts";
-import { describeSituation, assessSituation } from "../workbench/core/stream/analysis/index.ts";
-import { EMPTY_CLUSTER, apply, closeDraft, openDraft } from "../viewer/core/cluster/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { describeSituation, assessSituation } from "#workbench/core/stream/analysis/index.ts";
+import { EMPTY_CLUSTER, apply, closeDraft, openDraft } from "#viewer/core/cluster/index.ts";
 
 const partition = (...groups: number[][]): Action => ({ type: "partition", groups });
 const remove = (node: number): Action => ({ type: "remove-node", node });

@@ -1,10 +1,10 @@
 /** After a sleep the page doubts a connection that brings nothing, and no sound one for long. */
 import { describe, expect, it } from "vitest";
-import { type ExporterHabits, watchExporter } from "../../tests/support/app/watched-exporter.ts";
-import { AlarmMonitor } from "../workbench/app/incidents/alarms/alarm-monitor.ts";
-import { appStateAt } from "../workbench/app/playback/playhead-state.ts";
-import { confirmedTime } from "../workbench/app/store/index.ts";
-import { instant } from "../viewer/core/base/index.ts";
+import { type ExporterHabits, watchExporter } from "#tests/support/app/watched-exporter.ts";
+import { AlarmMonitor } from "#workbench/app/incidents/alarms/alarm-monitor.ts";
+import { appStateAt } from "#workbench/app/playback/playhead-state.ts";
+import { confirmedTime } from "#workbench/app/store/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 
 const HALF_AN_HOUR = 1_800_000;
 const LIVE = { pill: "Live", headline: "a leads", offersReconnect: false };

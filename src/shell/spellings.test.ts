@@ -1,9 +1,9 @@
 /** A message means the same in every spelling, and is still shown as it was sent. */
 import { describe, expect, it } from "vitest";
-import { ALL, BUT_ASH, calmStream } from "../../tests/support/plain-stream.ts";
-import { instant } from "../viewer/core/base/index.ts";
-import { readsAsReply } from "../viewer/core/protocol/index.ts";
-import { replayOf, sessionElections } from "../workbench/app/slow-motion/index.ts";
+import { ALL, BUT_ASH, calmStream } from "#tests/support/plain-stream.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { readsAsReply } from "#viewer/core/protocol/index.ts";
+import { replayOf, sessionElections } from "#workbench/app/slow-motion/index.ts";
 
 it.each([
   ["heartbeat", "heartbeat-reply"],

@@ -1,6 +1,6 @@
 /** Creates the app in the browser, from the page's address and what its server tells it. */
 import { type RunningApp, createApp } from "./create-app.ts";
-import { captureOf, hasCapture } from "../workbench/app/capture/capture.ts";
+import { captureOf, hasCapture } from "#workbench/app/capture/capture.ts";
 import {
   createServedEnvironment,
   isServedFile,
@@ -8,7 +8,7 @@ import {
   meetServer,
   serverAccess,
   serverFacts,
-} from "../workbench/app/sources/index.ts";
+} from "#workbench/app/sources/index.ts";
 import {
   announcesAlarms,
   createPreferences,
@@ -26,10 +26,10 @@ import {
   withSource,
   withoutAliases,
   writeStored,
-} from "../workbench/app/browser/index.ts";
-import { watchAccess } from "../workbench/app/access/watch-access.ts";
-import { endSearchWithSource, rereadSequenceSettings } from "../workbench/app/sequence/index.ts";
-import { linkedSample } from "../workbench/app/slow-motion/index.ts";
+} from "#workbench/app/browser/index.ts";
+import { watchAccess } from "#workbench/app/access/watch-access.ts";
+import { endSearchWithSource, rereadSequenceSettings } from "#workbench/app/sequence/index.ts";
+import { linkedSample } from "#workbench/app/slow-motion/index.ts";
 import { publishProbe } from "./probe.ts";
 import { ScreenNavigator } from "./screens.ts";
 import { setUpPage } from "./set-up-page.ts";

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { startApp } from "../../tests/support/app/app-fixture.ts";
-import { requireValue } from "../viewer/core/base/index.ts";
-import { encode } from "../viewer/core/protocol/index.ts";
-import { sessionHistory } from "../workbench/app/store/index.ts";
-import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
+import { startApp } from "#tests/support/app/app-fixture.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { connectionOf, buildStatusLine } from "#workbench/app/ui/status/index.ts";
 
 const STATE = encode({
   type: "state",

@@ -1,11 +1,11 @@
 /** The faults that a student's test causes on purpose raise no alarm. */
 import { afterEach, expect, it, vi } from "vitest";
-import { startLiveApp } from "../../tests/support/app/app-fixture.ts";
-import { PrintedLineReader } from "../classroom/core/printed/index.ts";
-import { ORIGIN_FRAME } from "../viewer/core/protocol/index.ts";
-import { cardSentence, incidentCards } from "../workbench/app/incidents/cards/incident-cards.ts";
-import { AlarmMonitor } from "../workbench/app/incidents/alarms/alarm-monitor.ts";
-import { connectionOf, buildStatusLine } from "../workbench/app/ui/status/index.ts";
+import { startLiveApp } from "#tests/support/app/app-fixture.ts";
+import { PrintedLineReader } from "#classroom/core/printed/index.ts";
+import { ORIGIN_FRAME } from "#viewer/core/protocol/index.ts";
+import { cardSentence, incidentCards } from "#workbench/app/incidents/cards/incident-cards.ts";
+import { AlarmMonitor } from "#workbench/app/incidents/alarms/alarm-monitor.ts";
+import { connectionOf, buildStatusLine } from "#workbench/app/ui/status/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { textsIn } from "../workbench/core/inputs/index.ts";
+import { textsIn } from "#workbench/core/inputs/index.ts";
 import { TEXT_FORMATS } from "./text-formats.ts";
 
 const TIME = "2027-01-02T10:00:06.000Z";

@@ -1,8 +1,8 @@
 /** What the page tells of a killed and a cut-off leader, on real pfsd and on a plain exporter. */
 import { expect, it } from "vitest";
-import { replaysIn } from "../../tests/support/app/exporter-runs.ts";
-import { readRecording } from "../../tests/support/app/told-sentences.ts";
-import { toldStep, toldWin } from "../../tests/support/core/wins.ts";
+import { replaysIn } from "#tests/support/app/exporter-runs.ts";
+import { readRecording } from "#tests/support/app/told-sentences.ts";
+import { toldStep, toldWin } from "#tests/support/core/wins.ts";
 
 const pfsd = readRecording("../lectures/pfsd-failed-round", undefined, true);
 const plain = readRecording("../lectures/plain-cut-off-leader", undefined, true);

@@ -1,15 +1,15 @@
 /** What the page tells of the writes, refusals and restarts in a lecture on five real pfsd daemons. */
 import { expect, it } from "vitest";
-import { replaysIn, shownIn } from "../../tests/support/app/exporter-runs.ts";
-import { plainExporter, readRecording } from "../../tests/support/app/told-sentences.ts";
-import { toldWin, toldStep } from "../../tests/support/core/wins.ts";
-import { lostWriteCards } from "../workbench/app/incidents/cards/lost-write-cards.ts";
-import { singlesOf } from "../workbench/app/slow-motion/folding.ts";
-import { openPlayhead } from "../workbench/app/playback/past-playhead.ts";
-import { Drawing } from "../workbench/app/store/drawing.ts";
-import { replicatedLogOf } from "../workbench/app/store/replicated-log.ts";
-import { instant } from "../viewer/core/base/index.ts";
-import { findLastWrite } from "../workbench/app/slow-motion/index.ts";
+import { replaysIn, shownIn } from "#tests/support/app/exporter-runs.ts";
+import { plainExporter, readRecording } from "#tests/support/app/told-sentences.ts";
+import { toldWin, toldStep } from "#tests/support/core/wins.ts";
+import { lostWriteCards } from "#workbench/app/incidents/cards/lost-write-cards.ts";
+import { singlesOf } from "#workbench/app/slow-motion/folding.ts";
+import { openPlayhead } from "#workbench/app/playback/past-playhead.ts";
+import { Drawing } from "#workbench/app/store/drawing.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { findLastWrite } from "#workbench/app/slow-motion/index.ts";
 
 const { told, page } = readRecording("../lectures/pfsd-writes-and-restarts");
 const sentences = told.map(({ text }) => text);

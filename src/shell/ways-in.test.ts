@@ -3,12 +3,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync, gzipSync } from "node:zlib";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { startApp } from "../../tests/support/app/app-fixture.ts";
-import { zipOf } from "../../tests/support/core/index.ts";
-import { playedLines } from "../../tests/support/server/played-lines.ts";
-import { folderOf } from "../../tests/support/server/temporary.ts";
-import { headerLine } from "../workbench/core/stream/recording/index.ts";
-import type { Actions } from "../workbench/app/store/index.ts";
+import { startApp } from "#tests/support/app/app-fixture.ts";
+import { zipOf } from "#tests/support/core/index.ts";
+import { playedLines } from "#tests/support/server/played-lines.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { headerLine } from "#workbench/core/stream/recording/index.ts";
+import type { Actions } from "#workbench/app/store/index.ts";
 
 /** The history of a log names its file, so every way uses the name that stdin has. */
 const NAME = "stdin";

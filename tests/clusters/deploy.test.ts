@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { EXPORT_PORT, PAGE_PORT } from "../../server/http/address.ts";
+import { EXPORT_PORT, PAGE_PORT } from "#server/http/address.ts";
 import { fakeExporter } from "../support/server/fake-exporter.ts";
 import { fetchWithToken } from "../support/server/printed-link.ts";
 import { addressIn, startCommand } from "../support/server/run-command.ts";

@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { certificates } from "./support/certificates.ts";
 import { EtcdCluster } from "./support/etcd.ts";
 import { watchThroughBridge } from "./support/picture.ts";

@@ -1,6 +1,6 @@
 /** What being watched costs a member of an etcd cluster: `npm run verify -- cost`. */
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { expectGentleWatching } from "./support/cost.ts";
 import { EtcdCluster, type EtcdNode } from "./support/etcd.ts";
 import { watchThroughBridge } from "./support/picture.ts";

@@ -1,15 +1,11 @@
 /** What the stream of `demo --etcd` says of requests and values, held against etcd's own state. */
 import { type TestContext, it } from "vitest";
-import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
-import { GOING_AWAY } from "../../server/exporter/close-codes.ts";
-import { createAccessGuard } from "../../server/http/access-guard.ts";
-import { openEtcdDemo } from "../../server/real-etcd/etcd-demo.ts";
-import type { Member } from "../../server/real-etcd/member.ts";
-import type {
-  ClientRequest,
-  DemoCommand,
-  NodeReport,
-} from "../../src/viewer/core/protocol/index.ts";
+import { createDemoClient } from "#server/diagnosis/bridge/etcd/demo-client.ts";
+import { GOING_AWAY } from "#server/exporter/close-codes.ts";
+import { createAccessGuard } from "#server/http/access-guard.ts";
+import { openEtcdDemo } from "#server/real-etcd/etcd-demo.ts";
+import type { Member } from "#server/real-etcd/member.ts";
+import type { ClientRequest, DemoCommand, NodeReport } from "#viewer/core/protocol/index.ts";
 import { DiskFollower } from "../verification/faults/etcd-disk-follower.ts";
 import { etcdctl } from "./support/demo-cluster.ts";
 

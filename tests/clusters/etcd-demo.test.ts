@@ -6,9 +6,9 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
-import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
-import { openEtcdCluster } from "../../server/real-etcd/etcd-cluster.ts";
-import type { Message } from "../../src/viewer/core/protocol/index.ts";
+import { createDemoClient } from "#server/diagnosis/bridge/etcd/demo-client.ts";
+import { openEtcdCluster } from "#server/real-etcd/etcd-cluster.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { cutOff, put } from "./support/demo-cluster.ts";
 import { freeFolder } from "./support/servers.ts";
 

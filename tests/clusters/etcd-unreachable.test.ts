@@ -1,11 +1,8 @@
 /** Members of a real etcd that run, but can't be reached by us or by each other. */
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
-import {
-  describeSituation,
-  assessSituation,
-} from "../../src/workbench/core/stream/analysis/index.ts";
-import { leadersOf } from "../../src/viewer/core/cluster/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { describeSituation, assessSituation } from "#workbench/core/stream/analysis/index.ts";
+import { leadersOf } from "#viewer/core/cluster/index.ts";
 import { EtcdCluster, type EtcdNode } from "./support/etcd.ts";
 import { type Holds, type Picture, watchThroughBridge } from "./support/picture.ts";
 import { expectAnswer } from "./support/status.ts";

@@ -1,7 +1,7 @@
 /** `raftglass bridge etcd` beside a real cluster: is the picture right, and soon enough? */
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
-import type { Cluster } from "../../src/viewer/core/cluster/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import { EtcdCluster, type EtcdNode } from "./support/etcd.ts";
 import {
   type Holds,

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, expect, it } from "vitest";
-import { readPast } from "../../src/viewer/core/relay/index.ts";
+import { readPast } from "#viewer/core/relay/index.ts";
 import { ExportedRaft, type RaftMember, runGo } from "../support/exporter/exported-raft.ts";
 import { runCommand } from "../support/server/run-command.ts";
 import { watch } from "../support/server/test-viewer.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { followPods } from "../../server/diagnosis/follow/pods/follow-pods.ts";
+import { followPods } from "#server/diagnosis/follow/pods/follow-pods.ts";
 import { RecordingSink } from "../support/server/recording-sink.ts";
 import { runCommand } from "../support/server/run-command.ts";
 import { StandInApiServer, type StandInContainer } from "./support/api-server.ts";

@@ -2,7 +2,7 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { followFiles, followTargetOf } from "../../server/diagnosis/follow/follow-files.ts";
+import { followFiles, followTargetOf } from "#server/diagnosis/follow/follow-files.ts";
 import { LogWriter } from "../support/server/log-writer.ts";
 import { RecordingSink } from "../support/server/recording-sink.ts";
 import { freeFolder, startServer } from "./support/servers.ts";

@@ -1,6 +1,6 @@
 /** What being watched costs a NATS server: see etcd-cost.test.ts, whose promise is the same. */
 import { describe, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { expectGentleWatching } from "./support/cost.ts";
 import { NatsCluster } from "./support/nats.ts";
 import { watchThroughBridge } from "./support/picture.ts";

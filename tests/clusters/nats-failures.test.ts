@@ -1,7 +1,7 @@
 /** `raftglass bridge nats` where servers are lost: who runs, who is down, who is cut off? */
 import { describe, expect, it } from "vitest";
-import { peerOf } from "../../server/diagnosis/bridge/nats/nats-responses.ts";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
+import { peerOf } from "#server/diagnosis/bridge/nats/nats-responses.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import {
   type YesNoUnknown,
   type Cluster,
@@ -9,7 +9,7 @@ import {
   isIsolated,
   isLeading,
   isTakingPart,
-} from "../../src/viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import { NatsCluster, type NatsNode } from "./support/nats.ts";
 import { expectSeenWithin, watchThroughBridge } from "./support/picture.ts";
 import { createRouteProxy } from "./support/route-proxy.ts";

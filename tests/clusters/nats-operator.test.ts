@@ -1,6 +1,6 @@
 /** A stream of an account in NATS' operator mode, where accounts have a name and an id. */
 import { expect, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { NatsCluster } from "./support/nats.ts";
 import { operatorAccounts } from "./support/nats-operator.ts";
 import { leadsAlone } from "./support/nats-picture.ts";

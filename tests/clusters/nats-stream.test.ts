@@ -1,6 +1,6 @@
 /** The Raft group of a JetStream stream beside what the servers log. */
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { NatsCluster, type NatsNode } from "./support/nats.ts";
 import { ACCOUNT } from "./support/nats-accounts.ts";
 import { follows, leads, leadsAlone, untilLeaderShown } from "./support/nats-picture.ts";

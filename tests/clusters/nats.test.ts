@@ -1,8 +1,8 @@
 /** `raftglass bridge nats` beside a real cluster: is the picture right, and soon enough? */
 import { describe, expect, it } from "vitest";
-import { peerOf } from "../../server/diagnosis/bridge/nats/nats-responses.ts";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
-import { type Cluster, assess } from "../../src/viewer/core/cluster/index.ts";
+import { peerOf } from "#server/diagnosis/bridge/nats/nats-responses.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { type Cluster, assess } from "#viewer/core/cluster/index.ts";
 import {
   follows,
   isInactive,

@@ -1,7 +1,7 @@
 /** A RabbitMQ node that is cut off from the others: nobody is shown to lead who does not. */
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
-import { assess } from "../../src/viewer/core/cluster/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { assess } from "#viewer/core/cluster/index.ts";
 import { type Picture, watchThroughBridge } from "./support/picture.ts";
 import { allActive, isCutOff, ledBy, runs, untilNewLeader } from "./support/rabbitmq-picture.ts";
 import type { RabbitNode } from "./support/rabbitmq-node.ts";

@@ -1,8 +1,8 @@
 /** `raftglass bridge rabbitmq` beside a real cluster: is the picture right, and soon enough? */
 import { writeFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
-import { type Cluster, assess, isLeading } from "../../src/viewer/core/cluster/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { type Cluster, assess, isLeading } from "#viewer/core/cluster/index.ts";
 import { certificates } from "./support/certificates.ts";
 import {
   type Picture,

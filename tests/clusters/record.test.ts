@@ -8,9 +8,9 @@ import {
   apply,
   closeDraft,
   openDraft,
-} from "../../src/viewer/core/cluster/index.ts";
-import { decode } from "../../src/viewer/core/protocol/index.ts";
-import { requireValue } from "../../src/viewer/core/base/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { addressIn, runCommand, startCommand } from "../support/server/run-command.ts";
 import { EtcdCluster } from "./support/etcd.ts";
 import { eventually, freeFolder } from "./support/servers.ts";

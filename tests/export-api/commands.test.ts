@@ -4,9 +4,9 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocketServer } from "ws";
-import { START } from "../../src/viewer/core/base/index.ts";
-import { MessageHistory } from "../../src/workbench/core/history/intake/index.ts";
-import { LOW_NUMBER, decode } from "../../src/viewer/core/protocol/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { MessageHistory } from "#workbench/core/history/intake/index.ts";
+import { LOW_NUMBER, decode } from "#viewer/core/protocol/index.ts";
 import { runCommand } from "../support/server/run-command.ts";
 import { folderOf } from "../support/server/temporary.ts";
 

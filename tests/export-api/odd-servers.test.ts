@@ -1,10 +1,10 @@
 /** The page and the commands against one table of odd servers, on a simulated clock. */
 import { expect, test } from "vitest";
-import type { ConnectExporter } from "../../server/exporter/exporter-client.ts";
-import { ReconnectingClient } from "../../server/exporter/reconnecting-client.ts";
-import type { RelayMemory, SocketHandlers } from "../../src/viewer/app/socket/environment.ts";
-import { liveSource } from "../../src/viewer/app/socket/live.ts";
-import { withPast } from "../../src/viewer/core/relay/index.ts";
+import type { ConnectExporter } from "#server/exporter/exporter-client.ts";
+import { ReconnectingClient } from "#server/exporter/reconnecting-client.ts";
+import type { RelayMemory, SocketHandlers } from "#viewer/app/socket/environment.ts";
+import { liveSource } from "#viewer/app/socket/live.ts";
+import { withPast } from "#viewer/core/relay/index.ts";
 import { FakeEnvironment } from "../support/app/fake-environment.ts";
 import { createFakeSink } from "../support/app/fake-sink.ts";
 import { LOOPBACK } from "../support/app/live-fixture.ts";

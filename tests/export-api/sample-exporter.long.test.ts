@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
-import { decode } from "../../src/viewer/core/protocol/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import { addressIn, runCommand } from "../support/server/run-command.ts";
 import { schemaErrors } from "./schema-errors.ts";
 

@@ -3,15 +3,10 @@ import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, it } from "vitest";
-import { FieldCheck } from "../../server/field-check/field-check.ts";
-import { SHAPES, type ObjectShape, resolved } from "../../server/field-check/shapes.ts";
-import { type JsonObject, isObject } from "../../src/viewer/core/base/index.ts";
-import {
-  decode,
-  encode,
-  readExplanation,
-  readProblem,
-} from "../../src/viewer/core/protocol/index.ts";
+import { FieldCheck } from "#server/field-check/field-check.ts";
+import { SHAPES, type ObjectShape, resolved } from "#server/field-check/shapes.ts";
+import { type JsonObject, isObject } from "#viewer/core/base/index.ts";
+import { decode, encode, readExplanation, readProblem } from "#viewer/core/protocol/index.ts";
 import { folderOf } from "../support/server/temporary.ts";
 import { EVENT, EXPLANATION, NODE_CHANGE, PROBLEM, STATE } from "./every-field.ts";
 import { schemaErrors } from "./schema-errors.ts";

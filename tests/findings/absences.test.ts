@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { shownIn } from "../support/app/exporter-runs.ts";
 import { fakePage } from "../support/app/fake-session.ts";
-import { encode } from "../../src/viewer/core/protocol/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { toldWin } from "../support/core/wins.ts";
 
 type Change = readonly [second: number, uuid: string, state: string, term?: number];

@@ -1,12 +1,8 @@
 /** Which changes of leader are churn, and when churn is over. */
 import { describe, expect, it } from "vitest";
-import {
-  RecordingHistory,
-  answerOf,
-  reportOfRecording,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import { type Message, type Reach, encode } from "../../src/viewer/core/protocol/index.ts";
+import { RecordingHistory, answerOf, reportOfRecording } from "#diagnosis/core/answer/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, type Reach, encode } from "#viewer/core/protocol/index.ts";
 
 /** Three members, of which the first leads. The first two take turns, and the third looks on. */
 function watch() {

@@ -1,8 +1,8 @@
 /** What daemons' own exporters show when a leader is lost. They behave like one written for libraft. */
 import { expect, it } from "vitest";
-import { duration } from "../../src/viewer/core/base/index.ts";
-import { sourceFreshness } from "../../src/workbench/core/stream/failure-detector/index.ts";
-import type { Message } from "../../src/viewer/core/protocol/index.ts";
+import { duration } from "#viewer/core/base/index.ts";
+import { sourceFreshness } from "#workbench/core/stream/failure-detector/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import { merged } from "../verification/laws/merge.ts";
 import { type Line, entriesOf } from "../verification/laws/stream.ts";

@@ -1,11 +1,6 @@
 /** Health is judged up to the documented number of members, and never from a list that hides one. */
 import { describe, expect, it } from "vitest";
-import {
-  type Message,
-  type NodeReport,
-  decode,
-  encode,
-} from "../../src/viewer/core/protocol/index.ts";
+import { type Message, type NodeReport, decode, encode } from "#viewer/core/protocol/index.ts";
 import { calmStream, plainStream } from "../support/plain-stream.ts";
 import { type Verdict, verdictAt } from "../support/verdicts.ts";
 import { entriesOf } from "../verification/laws/stream.ts";

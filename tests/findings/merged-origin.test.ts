@@ -1,12 +1,8 @@
 /** What follows from an abridged past, and from whom each exporter reaches. */
 import { expect, it } from "vitest";
-import {
-  RecordingHistory,
-  answerOf,
-  reportOfRecording,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import { type Message, type Origin, encode } from "../../src/viewer/core/protocol/index.ts";
+import { RecordingHistory, answerOf, reportOfRecording } from "#diagnosis/core/answer/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, type Origin, encode } from "#viewer/core/protocol/index.ts";
 
 const HOUR = 3_600_000;
 

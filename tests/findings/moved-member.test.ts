@@ -1,7 +1,7 @@
 /** The advice for a member that falls silent after its address has changed. */
 import { describe, expect, it } from "vitest";
-import { allProblems } from "../../src/workbench/app/store/index.ts";
-import { type Message, type Origin, encode } from "../../src/viewer/core/protocol/index.ts";
+import { allProblems } from "#workbench/app/store/index.ts";
+import { type Message, type Origin, encode } from "#viewer/core/protocol/index.ts";
 import { fakePage } from "../support/app/fake-session.ts";
 
 const OURS = { kind: "pfsd", exporters: [] };

@@ -5,16 +5,12 @@ import { expect, it } from "vitest";
 import { mergeRun } from "../support/pfsd-runs.ts";
 import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt } from "../support/verdicts.ts";
-import {
-  RecordingHistory,
-  answerOf,
-  reportOfRecording,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import type { StreamFinding } from "../../src/workbench/core/problems/index.ts";
-import { type Reach, encode } from "../../src/viewer/core/protocol/index.ts";
-import { FINDING_DEFAULTS } from "../../src/workbench/core/history/detect/findings/findings.ts";
-import { withoutDuplicateFindings } from "../../src/workbench/core/history/explain/index.ts";
+import { RecordingHistory, answerOf, reportOfRecording } from "#diagnosis/core/answer/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { StreamFinding } from "#workbench/core/problems/index.ts";
+import { type Reach, encode } from "#viewer/core/protocol/index.ts";
+import { FINDING_DEFAULTS } from "#workbench/core/history/detect/findings/findings.ts";
+import { withoutDuplicateFindings } from "#workbench/core/history/explain/index.ts";
 
 const answerTo = (name: string) =>
   verdictAt(gunzipSync(readFileSync(`tests/fixtures/exporter-runs/${name}.ndjson.gz`)).toString());

@@ -1,7 +1,7 @@
 /** An outage has one beginning on every surface, and is counted with the voters and terms of its time. */
 import { expect, it } from "vitest";
-import { incidentCards } from "../../src/workbench/app/incidents/cards/incident-cards.ts";
-import { answerHistoryIn } from "../../src/diagnosis/core/answer/parts/paragraphs.ts";
+import { incidentCards } from "#workbench/app/incidents/cards/incident-cards.ts";
+import { answerHistoryIn } from "#diagnosis/core/answer/parts/paragraphs.ts";
 import { replaysIn, shownIn, watchRun } from "../support/app/exporter-runs.ts";
 import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt } from "../support/verdicts.ts";

@@ -1,12 +1,9 @@
 /** The header and `status` word the same situation. */
 import { expect, it } from "vitest";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import {
-  describeSituation,
-  assessSituation,
-} from "../../src/workbench/core/stream/analysis/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../src/viewer/core/cluster/index.ts";
-import { type StateMessage, encode } from "../../src/viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { describeSituation, assessSituation } from "#workbench/core/stream/analysis/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { type StateMessage, encode } from "#viewer/core/protocol/index.ts";
 import { watchRun } from "../support/app/exporter-runs.ts";
 import { fakePage } from "../support/app/fake-session.ts";
 import { readRun } from "../support/server/exporter-runs.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import type { Message } from "../../src/viewer/core/protocol/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { verdictAt, verdictsOf } from "../support/verdicts.ts";
 import { merged } from "../verification/laws/merge.ts";
 import { type Line, entriesOf } from "../verification/laws/stream.ts";

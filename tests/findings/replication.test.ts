@@ -1,17 +1,8 @@
 /** The health rule's verdicts: proof, counter-proof, doubt, and what was not checked. */
 import { describe, expect, it } from "vitest";
-import {
-  RecordingHistory,
-  answerOf,
-  reportOfRecording,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { type JsonObject, instant } from "../../src/viewer/core/base/index.ts";
-import {
-  type Message,
-  type Origin,
-  type RaftFacts,
-  encode,
-} from "../../src/viewer/core/protocol/index.ts";
+import { RecordingHistory, answerOf, reportOfRecording } from "#diagnosis/core/answer/index.ts";
+import { type JsonObject, instant } from "#viewer/core/base/index.ts";
+import { type Message, type Origin, type RaftFacts, encode } from "#viewer/core/protocol/index.ts";
 import { originOf } from "../support/core/origins.ts";
 
 const OURS = { kind: "hashicorp/raft", exporters: [] };

@@ -1,8 +1,8 @@
 /** What the merged stream of several daemons' own views keeps. */
 import { describe, expect, it } from "vitest";
-import { type Cluster, isTakingPart } from "../../src/viewer/core/cluster/index.ts";
-import { reportsIn } from "../../src/workbench/core/stream/merge/exporter-stream.ts";
-import type { NodeReport } from "../../src/viewer/core/protocol/index.ts";
+import { type Cluster, isTakingPart } from "#viewer/core/cluster/index.ts";
+import { reportsIn } from "#workbench/core/stream/merge/exporter-stream.ts";
+import type { NodeReport } from "#viewer/core/protocol/index.ts";
 import { Answers } from "../verification/laws/answers.ts";
 import { merged } from "../verification/laws/merge.ts";
 import { lookAt } from "../verification/laws/pictures.ts";

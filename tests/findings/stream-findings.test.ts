@@ -1,17 +1,8 @@
 /** The guards of the health rule, and what explains a change of leader. */
 import { expect, it } from "vitest";
-import {
-  RecordingHistory,
-  answerOf,
-  reportOfRecording,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import {
-  type Message,
-  type Origin,
-  type RaftFacts,
-  encode,
-} from "../../src/viewer/core/protocol/index.ts";
+import { RecordingHistory, answerOf, reportOfRecording } from "#diagnosis/core/answer/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, type Origin, type RaftFacts, encode } from "#viewer/core/protocol/index.ts";
 
 const OURS = { kind: "pfsd", exporters: [] };
 const log = (index: number) => ({

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../src/viewer/core/base/index.ts";
-import { nodeStatusText } from "../../src/viewer/core/picture/labels/label-text.ts";
-import { type Message, type Origin, encode } from "../../src/viewer/core/protocol/index.ts";
-import { RecordingHistory } from "../../src/diagnosis/core/answer/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { nodeStatusText } from "#viewer/core/picture/labels/label-text.ts";
+import { type Message, type Origin, encode } from "#viewer/core/protocol/index.ts";
+import { RecordingHistory } from "#diagnosis/core/answer/index.ts";
 import { beats } from "../support/core/daemon-script.ts";
 import { shownIn, watchRun } from "../support/app/exporter-runs.ts";
 import { fakePage } from "../support/app/fake-session.ts";

@@ -1,6 +1,6 @@
 /** Whose votes a ring shows, live and in slow motion, and why slow motion says that nobody won. */
 import { describe, expect, it } from "vitest";
-import { failureInView } from "../../src/workbench/app/store/votes-in-view.ts";
+import { failureInView } from "#workbench/app/store/votes-in-view.ts";
 import { replaysIn } from "../support/app/exporter-runs.ts";
 import { plainExporter } from "../support/app/told-sentences.ts";
 import { originOf } from "../support/core/origins.ts";

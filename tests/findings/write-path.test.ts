@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { type Message, type RaftFacts, encode } from "../../src/viewer/core/protocol/index.ts";
+import { type Message, type RaftFacts, encode } from "#viewer/core/protocol/index.ts";
 import { verdictAt, verdictsOf } from "../support/verdicts.ts";
 
 const LOG = { term: 1, commitIndex: 5, lastLogIndex: 5, lastLogTerm: 1 };

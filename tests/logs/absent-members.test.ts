@@ -1,6 +1,6 @@
 /** An absent member is told by the strongest lines about it (rule 8). */
 import { expect, test } from "vitest";
-import { addressesOfIds, nameShortener } from "../../server/diagnosis/answer/short-names.ts";
+import { addressesOfIds, nameShortener } from "#server/diagnosis/answer/short-names.ts";
 import { type LogLines, historyOfLines } from "../support/server/log-samples.ts";
 
 const at = (second: number, text: string): string =>

@@ -1,6 +1,6 @@
 /** Logs that a tool has sorted, reflowed, rounded or merged, and systems' less usual lines. */
 import { expect, it } from "vitest";
-import { unfolded, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { unfolded, wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import {
   afterFmt,
   afterSort,

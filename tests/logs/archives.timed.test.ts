@@ -5,11 +5,11 @@ import { packTar } from "modern-tar";
 import { describe, expect, it } from "vitest";
 import { fileOf, readInputs, sampleFile, zipOf } from "../support/core/index.ts";
 import { shortOrLong } from "../support/core/long.ts";
-import { TEXT_FORMATS } from "../../src/shell/text-formats.ts";
-import { randomFrom } from "../../src/viewer/core/base/index.ts";
-import { readLogs } from "../../src/diagnosis/core/logs/files/read-logs.ts";
-import { openInputs } from "../../src/workbench/core/inputs/open-inputs.ts";
-import { UNPACK_LIMITS, isArchive, unpack } from "../../src/workbench/core/inputs/unpack/unpack.ts";
+import { TEXT_FORMATS } from "#shell/text-formats.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
+import { readLogs } from "#diagnosis/core/logs/files/read-logs.ts";
+import { openInputs } from "#workbench/core/inputs/open-inputs.ts";
+import { UNPACK_LIMITS, isArchive, unpack } from "#workbench/core/inputs/unpack/unpack.ts";
 
 /** What the sample files hold. They were written by xz, zstd, pzstd and GNU tar. */
 const TEXT = Array.from({ length: 400 }, (_, at) => `line ${at + 1} of a log\n`).join("");

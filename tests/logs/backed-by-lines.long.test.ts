@@ -1,6 +1,6 @@
 /** An answer leaves out what is over, and what no line backs. */
 import { expect, test } from "vitest";
-import { diagnosisOf } from "../../src/diagnosis/core/logs/index.ts";
+import { diagnosisOf } from "#diagnosis/core/logs/index.ts";
 import {
   historyOfLines,
   readLines,

@@ -1,7 +1,7 @@
 /** Who is named, and what is counted, in the answers to known outages. */
 import { expect, it } from "vitest";
-import { reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { historyOf } from "#diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   historyOfLines,

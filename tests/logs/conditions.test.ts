@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { diagnosisOf } from "../../src/diagnosis/core/logs/index.ts";
+import { diagnosisOf } from "#diagnosis/core/logs/index.ts";
 import { type LogLines, historyOfLines } from "../support/server/log-samples.ts";
 
 const A = "a1000000000000a1";

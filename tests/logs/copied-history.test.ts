@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { plainHistory, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { plainHistory, wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import { readLines, sampleLogs } from "../support/server/log-samples.ts";
 
 it.each(["etcd-3.5-json", "consul", "rabbitmq", "outages/nats-two-replicas"])(

@@ -1,6 +1,6 @@
 /** Logs in which elections or complaints follow each other within milliseconds. */
 import { expect, test } from "vitest";
-import { LogReader, historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
 
 const time = (ms: number): string => new Date(Date.UTC(2026, 2, 10, 9) + ms).toISOString();
 const raft = (ms: number, message: string): string => `${time(ms)} [INFO]  raft: ${message}`;

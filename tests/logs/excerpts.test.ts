@@ -1,7 +1,7 @@
 /** Short, cut and unordered lines: the answer says no more than they show. */
 import { expect, test } from "vitest";
-import { reportOfLogs, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { LogReader, historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs, answerOf } from "#diagnosis/core/answer/index.ts";
+import { LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
 import { pastesOf } from "../support/server/pastes.ts";
 import { toldSight } from "../support/core/wins.ts";
 

@@ -1,6 +1,6 @@
 /** Excerpts from the logs of real clusters that went through a known fault. */
 import { expect, it } from "vitest";
-import { type LogHistory, historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { type LogHistory, historyOf } from "#diagnosis/core/logs/index.ts";
 import { readLines, sampleLogs } from "../support/server/log-samples.ts";
 
 function historyIn(folder: string): LogHistory {

@@ -1,8 +1,8 @@
 /** A guess or a next step needs a line that supports it, and none that contradicts it. */
 import { describe, expect, test } from "vitest";
-import { shortAnswerOf } from "../../server/commands/status.ts";
-import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { shortAnswerOf } from "#server/commands/status.ts";
+import { answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   historyOfLines,

@@ -1,8 +1,8 @@
 /** Logs in every wrapper, damaged by chance: they are read, and get an answer. */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { randomFrom } from "../../src/viewer/core/base/index.ts";
-import { LogReader } from "../../src/diagnosis/core/logs/index.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
+import { LogReader } from "#diagnosis/core/logs/index.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import {
   afterFmt,

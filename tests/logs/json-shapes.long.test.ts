@@ -1,11 +1,6 @@
 /** Every line in JSON is read once, as its host's, whatever the shape. */
 import { expect, test } from "vitest";
-import {
-  LogReader,
-  diagnosisOf,
-  looksLikeLog,
-  unfolded,
-} from "../../src/diagnosis/core/logs/index.ts";
+import { LogReader, diagnosisOf, looksLikeLog, unfolded } from "#diagnosis/core/logs/index.ts";
 import { historyOfLines, readLines, sampleLogs } from "../support/server/log-samples.ts";
 import { runCommand } from "../support/server/run-command.ts";
 import { folderOf } from "../support/server/temporary.ts";

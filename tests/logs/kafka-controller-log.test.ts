@@ -1,7 +1,7 @@
 /** Kafka's `controller.log`, which names leaders but lacks Raft's own lines. All lines are written. */
 import { expect, test } from "vitest";
-import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import { type LogLines, readLines } from "../support/server/log-samples.ts";
 
 function line(second: number, text: string, prefix = "QuorumController id=2"): string {

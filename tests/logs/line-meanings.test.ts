@@ -1,6 +1,6 @@
 /** A line says what it means upstream, and no more. */
 import { expect, test } from "vitest";
-import { withQuotaEffects } from "../../src/workbench/core/problems/index.ts";
+import { withQuotaEffects } from "#workbench/core/problems/index.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 
 const A = "a1000000000000a1";

@@ -4,9 +4,9 @@ import {
   answerJson,
   answerMarkdown,
   answerOf,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { safeStep } from "../../src/workbench/core/problems/index.ts";
-import { tallyAt, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { safeStep } from "#workbench/core/problems/index.ts";
+import { tallyAt, wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   changeLines,

@@ -1,9 +1,9 @@
 /** Masking may cost a quoted word but never a fact, and no fact carries a secret. */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { maskSecrets } from "../../src/viewer/core/base/index.ts";
-import { saidOf } from "../../src/diagnosis/core/logs/read/records/wording.ts";
-import { ANY_SYSTEM, SYSTEMS } from "../../src/diagnosis/core/logs/read/systems/index.ts";
+import { maskSecrets } from "#viewer/core/base/index.ts";
+import { saidOf } from "#diagnosis/core/logs/read/records/wording.ts";
+import { ANY_SYSTEM, SYSTEMS } from "#diagnosis/core/logs/read/systems/index.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { PRINTED_SECRETS } from "../support/core/printed-secrets.ts";
 import { readLines, terminalTextOf } from "../support/server/log-samples.ts";

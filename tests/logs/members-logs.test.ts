@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from "vitest";
-import { reportOfLogs, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { historyOf, readLogs } from "../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs, answerOf } from "#diagnosis/core/answer/index.ts";
+import { historyOf, readLogs } from "#diagnosis/core/logs/index.ts";
 
 type Files = readonly (readonly [name: string, text: string])[];
 

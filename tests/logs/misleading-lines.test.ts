@@ -1,9 +1,9 @@
 /** Lines that seem to say more than they do: copies, stale names, ties, and earlier clusters. */
 import { expect, it } from "vitest";
-import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import { historyOfLines, readLines, terminalTextOf } from "../support/server/log-samples.ts";
-import { shortAnswerOf } from "../../server/commands/status.ts";
+import { shortAnswerOf } from "#server/commands/status.ts";
 
 const textOf = (logs: Record<string, string[]>): string =>
   terminalTextOf(readLines(logs)).replaceAll(/\s+/g, " ");

@@ -1,6 +1,6 @@
 /** The ends of several members' logs in one file, and one member's logs that look like that. */
 import { describe, expect, it } from "vitest";
-import { LiveHistory, LogReader } from "../../src/diagnosis/core/logs/index.ts";
+import { LiveHistory, LogReader } from "#diagnosis/core/logs/index.ts";
 import { historyOfLines, shifted } from "../support/server/log-samples.ts";
 import { byFile, trueOutages } from "../support/server/true-outages.ts";
 import { shortOrLong } from "../support/core/long.ts";

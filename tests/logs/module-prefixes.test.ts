@@ -1,6 +1,6 @@
 /** Raft's lines have a prefix of unknown form, and the program's other lines have none. */
 import { expect, test } from "vitest";
-import { historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { historyOf } from "#diagnosis/core/logs/index.ts";
 import { readLines, sampleLogs } from "../support/server/log-samples.ts";
 
 const LOGS = sampleLogs("stories/nomad");

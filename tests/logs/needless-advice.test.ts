@@ -1,7 +1,7 @@
 /** What is harmless or over gets no next step, and advice asks only for what can exist. */
 import { expect, test } from "vitest";
-import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { historyOf } from "#diagnosis/core/logs/index.ts";
 import { type LogLines, readLines } from "../support/server/log-samples.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 

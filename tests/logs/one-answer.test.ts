@@ -1,7 +1,7 @@
 /** The parts of one answer come from the same facts. All lines are written, in each system's form. */
 import { describe, expect, test } from "vitest";
-import { type Answer, answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { LogReader, historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { type Answer, answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
 import { discordsOf } from "../scoreboard/discords.ts";
 
 /** Also holds the answer's parts against each other. */

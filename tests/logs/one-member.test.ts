@@ -1,7 +1,7 @@
 /** What few log lines can tell, and what they can't. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { type LogHistory, LogReader, historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { type LogHistory, LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
 
 /** `names`: files in the folder of sample logs. */
 function historyIn(...names: readonly string[]): LogHistory {

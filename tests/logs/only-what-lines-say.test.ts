@@ -1,9 +1,9 @@
 /** An answer says what lines back, and nothing of the time between them. The lines are written. */
 import { describe, expect, test } from "vitest";
-import { answerWithoutQuotes } from "../../src/diagnosis/core/answer/shared-answer.ts";
-import { reportOfLogs } from "../../src/diagnosis/core/answer/sources/log-report.ts";
-import { historyOf } from "../../src/diagnosis/core/logs/analyse.ts";
-import { LogReader } from "../../src/diagnosis/core/logs/read/log-reader.ts";
+import { answerWithoutQuotes } from "#diagnosis/core/answer/shared-answer.ts";
+import { reportOfLogs } from "#diagnosis/core/answer/sources/log-report.ts";
+import { historyOf } from "#diagnosis/core/logs/analyse.ts";
+import { LogReader } from "#diagnosis/core/logs/read/log-reader.ts";
 import {
   type LogLines,
   historyOfLines,

@@ -1,7 +1,7 @@
 /** What a member's own log adds beside Raft's events: later files, stack traces, announcements. */
 import { describe, expect, it } from "vitest";
-import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { historyEnd, historyOf, readLogs } from "../../src/diagnosis/core/logs/index.ts";
+import { answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { historyEnd, historyOf, readLogs } from "#diagnosis/core/logs/index.ts";
 
 type Files = Record<string, readonly string[]>;
 

@@ -1,6 +1,6 @@
 /** Spaces at the ends of lines change no answer, unless a line was folded there. */
 import { describe, expect, test } from "vitest";
-import { LogReader } from "../../src/diagnosis/core/logs/index.ts";
+import { LogReader } from "#diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   changeLines,

@@ -6,9 +6,9 @@ import {
   reportOfRecording,
   answerOf,
   statusToKeep,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { historyOf, readLogs, recordingText } from "../../src/diagnosis/core/logs/index.ts";
-import { readRecording } from "../../src/workbench/core/stream/recording/index.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { historyOf, readLogs, recordingText } from "#diagnosis/core/logs/index.ts";
+import { readRecording } from "#workbench/core/stream/recording/index.ts";
 import { pastesOf } from "../support/server/pastes.ts";
 
 const paste = pastesOf("pastes");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { LiveHistory, diagnosisOf, historyEnd } from "../../src/diagnosis/core/logs/index.ts";
-import type { Problem } from "../../src/viewer/core/protocol/index.ts";
+import { LiveHistory, diagnosisOf, historyEnd } from "#diagnosis/core/logs/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import {
   type LogLines,
   changeLines,

@@ -1,7 +1,7 @@
 /** A later or vaguer line never erases what another has proven. Each kind has two systems. */
 import { describe, expect, test } from "vitest";
-import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import { etcdLines, historyOfStory } from "../support/core/etcd-story.ts";
 import { type LogLines, historyOfLines, readLines } from "../support/server/log-samples.ts";
 import { answerTo } from "../support/server/paste-answer.ts";

@@ -1,6 +1,6 @@
 /** A test prints its servers' lines later, behind a time of its own. */
 import { describe, expect, it } from "vitest";
-import { unwrap } from "../../src/diagnosis/core/logs/index.ts";
+import { unwrap } from "#diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   changeLines,

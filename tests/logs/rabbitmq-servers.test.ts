@@ -1,7 +1,7 @@
 /** RabbitMQ logs neither a lost majority, nor whether its nodes share their metadata store. */
 import { describe, expect, test } from "vitest";
-import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { historyOf, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { historyOf, wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import { type LogLines, readLines, sampleLogs } from "../support/server/log-samples.ts";
 
 function answerIn(logs: LogLines) {

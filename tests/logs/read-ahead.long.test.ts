@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { reportOfLogs, answerJson, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { openInputs } from "../../src/workbench/core/inputs/index.ts";
+import { reportOfLogs, answerJson, answerOf } from "#diagnosis/core/answer/index.ts";
+import { openInputs } from "#workbench/core/inputs/index.ts";
 import {
   ReadAhead,
   type ThreadEvent,
@@ -9,8 +9,8 @@ import {
   readAlone,
   readLogs,
   wholeHistoryOf,
-} from "../../src/diagnosis/core/logs/index.ts";
-import { TEXT_FORMATS } from "../../src/shell/text-formats.ts";
+} from "#diagnosis/core/logs/index.ts";
+import { TEXT_FORMATS } from "#shell/text-formats.ts";
 import { sampleLogs } from "../support/server/log-samples.ts";
 
 type Files = Record<string, Uint8Array>;

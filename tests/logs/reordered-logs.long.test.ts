@@ -1,7 +1,7 @@
 /** Logs whose lines are not in the order in which they were written. */
 import { expect, it } from "vitest";
-import { reportOfLogs, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs, answerOf } from "#diagnosis/core/answer/index.ts";
+import { wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import { afterSort, afterTac, byLevel } from "../support/server/altered-logs.ts";
 import {
   type LogLines,

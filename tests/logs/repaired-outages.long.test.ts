@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { diagnosisOf, historyOf, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { diagnosisOf, historyOf, wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   readLines,

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import type { LogHistory } from "../../src/diagnosis/core/logs/index.ts";
-import { changesWhere } from "../../src/diagnosis/core/logs/history/log-history.ts";
+import type { LogHistory } from "#diagnosis/core/logs/index.ts";
+import { changesWhere } from "#diagnosis/core/logs/history/log-history.ts";
 import { historyOfLines } from "../support/server/log-samples.ts";
 import { byFile, trueOutages } from "../support/server/true-outages.ts";
 import { visibleNamesIn } from "../support/server/visible-names.ts";

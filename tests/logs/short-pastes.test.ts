@@ -1,7 +1,7 @@
 /** Pastes of a few lines: whose they are, of which program, and what they don't show. */
 import { expect, test } from "vitest";
-import { reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { LogReader, historyOf, noRaftText } from "../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { LogReader, historyOf, noRaftText } from "#diagnosis/core/logs/index.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 import { pastesOf } from "../support/server/pastes.ts";
 import { pattern, winSource } from "../support/core/wins.ts";

@@ -1,6 +1,6 @@
 /** What is said of a leader whose log just ends. */
 import { expect, it } from "vitest";
-import { LiveHistory, type ReadLogs } from "../../src/diagnosis/core/logs/index.ts";
+import { LiveHistory, type ReadLogs } from "#diagnosis/core/logs/index.ts";
 import { readLines, terminalTextOf } from "../support/server/log-samples.ts";
 
 function logsIn(zone: string): ReadLogs {

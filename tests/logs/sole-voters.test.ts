@@ -1,6 +1,6 @@
 /** Clusters of one voter, and the logs that lie beside theirs. */
 import { expect, test } from "vitest";
-import { historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { historyOf } from "#diagnosis/core/logs/index.ts";
 import { readLines, terminalTextOf } from "../support/server/log-samples.ts";
 
 const time = (ms: number): string => new Date(Date.UTC(2026, 2, 10, 9) + ms).toISOString();

@@ -1,6 +1,6 @@
 /** What a line states reaches the answer, and is told of the member that it is about. */
 import { describe, expect, it } from "vitest";
-import { shortAnswerOf } from "../../server/commands/status.ts";
+import { shortAnswerOf } from "#server/commands/status.ts";
 import {
   type LogLines,
   historyOfLines,

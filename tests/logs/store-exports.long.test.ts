@@ -1,7 +1,7 @@
 /** Real logs in the shapes in which log stores export them. */
 import { describe, expect, it } from "vitest";
-import { reportOfLogs, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs, answerOf } from "#diagnosis/core/answer/index.ts";
+import { wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   readLines,

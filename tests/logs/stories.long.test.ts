@@ -1,9 +1,9 @@
 /** Logs of real clusters that went through several faults: whole, in part, and by wrong clocks. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { LogHistory } from "../../src/diagnosis/core/logs/index.ts";
-import { explanationsOf } from "../../src/diagnosis/core/logs/recording/explanations.ts";
-import { messagesOf } from "../../src/diagnosis/core/logs/recording/to-recording.ts";
+import type { LogHistory } from "#diagnosis/core/logs/index.ts";
+import { explanationsOf } from "#diagnosis/core/logs/recording/explanations.ts";
+import { messagesOf } from "#diagnosis/core/logs/recording/to-recording.ts";
 import {
   type LogLines,
   changeLines,

@@ -1,6 +1,6 @@
 /** A statement means the same as text and as JSON. `log-laws` compares the answers to whole logs. */
 import { describe, expect, it } from "vitest";
-import { ANY_SYSTEM, systemNamed } from "../../src/diagnosis/core/logs/read/systems/index.ts";
+import { ANY_SYSTEM, systemNamed } from "#diagnosis/core/logs/read/systems/index.ts";
 import {
   historyOfLines,
   readLines,

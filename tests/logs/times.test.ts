@@ -1,7 +1,7 @@
 /** A time belongs to the line that shows it. */
 import { describe, expect, test } from "vitest";
-import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
-import { LogReader, historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { answerOf, reportOfLogs } from "#diagnosis/core/answer/index.ts";
+import { LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
 import { readLines } from "../support/server/log-samples.ts";
 import { pattern, toldSight, toldWin, winSource } from "../support/core/wins.ts";
 

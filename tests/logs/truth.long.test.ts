@@ -1,8 +1,8 @@
 /** What is said of real logs, cut at any instant and without any members, beside the truth. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type LogHistory, historyEnd } from "../../src/diagnosis/core/logs/index.ts";
-import { assess } from "../../src/viewer/core/cluster/index.ts";
+import { type LogHistory, historyEnd } from "#diagnosis/core/logs/index.ts";
+import { assess } from "#viewer/core/cluster/index.ts";
 import { historyOfLines } from "../support/server/log-samples.ts";
 import {
   byFile,

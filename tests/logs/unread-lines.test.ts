@@ -1,6 +1,6 @@
 /** What can't be read, or must be assumed, is said, and weakens what rests on absent lines. */
 import { expect, it } from "vitest";
-import { noRaftText, readLogs } from "../../src/diagnosis/core/logs/index.ts";
+import { noRaftText, readLogs } from "#diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   changeLines,

@@ -1,6 +1,6 @@
 /** Times, names and roles that an answer must not take from lines that don't give them. */
 import { describe, expect, test } from "vitest";
-import { LogReader, historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 import { pastesOf } from "../support/server/pastes.ts";
 

@@ -1,6 +1,6 @@
 /** Pasted lines that leave open who wrote them, whom a name means, or what program it is. */
 import { describe, expect, test } from "vitest";
-import { safeStep } from "../../src/workbench/core/problems/index.ts";
+import { safeStep } from "#workbench/core/problems/index.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 
 const A = "a1000000000000a1";

@@ -1,8 +1,8 @@
 /** Rules of who leads that real logs have taught, each with the right value. */
 import { describe, expect, it } from "vitest";
-import { type LogHistory, historyEnd } from "../../src/diagnosis/core/logs/index.ts";
-import { changesWhere } from "../../src/diagnosis/core/logs/history/log-history.ts";
-import { assess } from "../../src/viewer/core/cluster/index.ts";
+import { type LogHistory, historyEnd } from "#diagnosis/core/logs/index.ts";
+import { changesWhere } from "#diagnosis/core/logs/history/log-history.ts";
+import { assess } from "#viewer/core/cluster/index.ts";
 import {
   type LogLines,
   historyOfLines,

@@ -1,6 +1,6 @@
 /** Lines that were given to the wrong writer or program, or were neither told nor counted. */
 import { expect, test } from "vitest";
-import { LogReader } from "../../src/diagnosis/core/logs/index.ts";
+import { LogReader } from "#diagnosis/core/logs/index.ts";
 import {
   changeLines,
   historyOfLines,

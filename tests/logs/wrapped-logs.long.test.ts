@@ -1,9 +1,9 @@
 /** Real logs in any wrappers give the answer of the clean ones, or say what could not be read. */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { reportOfLogs, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { randomFrom } from "../../src/viewer/core/base/index.ts";
-import { readLogs, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs, answerOf } from "#diagnosis/core/answer/index.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
+import { readLogs, wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { changeLines, sampleLogs } from "../support/server/log-samples.ts";
 import { wrapped } from "../support/server/log-wrappers.ts";

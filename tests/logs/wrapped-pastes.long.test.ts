@@ -1,8 +1,8 @@
 /** A few lines give less to learn a form from than a whole log, and must be read alike. */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { randomFrom } from "../../src/viewer/core/base/index.ts";
-import { LogReader, type ReadLogs } from "../../src/diagnosis/core/logs/index.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
+import { LogReader, type ReadLogs } from "#diagnosis/core/logs/index.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { excerptsOf } from "../support/server/log-excerpts.ts";
 import { readLines, sampleLogs } from "../support/server/log-samples.ts";

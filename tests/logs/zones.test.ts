@@ -1,6 +1,6 @@
 import { expect, it, test } from "vitest";
-import { reportOfLogs, answerJson, answerOf } from "../../src/diagnosis/core/answer/index.ts";
-import { LogReader, historyEnd, historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs, answerJson, answerOf } from "#diagnosis/core/answer/index.ts";
+import { LogReader, historyEnd, historyOf } from "#diagnosis/core/logs/index.ts";
 
 function read(...files: readonly (readonly string[])[]) {
   const reader = new LogReader(2026);

@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { history } from "../../server/commands/history.ts";
+import type { history } from "#server/commands/history.ts";
 
 /** A build's `raftglass history`. */
 export type Build = typeof history;

@@ -1,7 +1,7 @@
 /** Holds the parts of one answer against each other: headline, members, leaders and counts. */
-import { withHistory } from "../../server/commands/history.ts";
-import { EXIT } from "../../server/shared/io.ts";
-import { type Answer, answerOf } from "../../src/diagnosis/core/answer/index.ts";
+import { withHistory } from "#server/commands/history.ts";
+import { EXIT } from "#server/shared/io.ts";
+import { type Answer, answerOf } from "#diagnosis/core/answer/index.ts";
 import { ANY_NUMBER, pattern, winSource } from "../support/core/wins.ts";
 import { type Build, type Files, ask } from "./answers.ts";
 import { VOTERS, numbersIn } from "./judge-counts.ts";

@@ -1,7 +1,7 @@
 /** What must hold for the answer to any logs, on seeded samples of the corpus. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { history } from "../../server/commands/history.ts";
+import { history } from "#server/commands/history.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { type Files, type Said, ask, differences, lasts } from "./answers.ts";
 import { contradictions } from "./contradictions.ts";

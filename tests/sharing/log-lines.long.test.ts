@@ -1,14 +1,14 @@
 /** No word of a log line is shared, wherever it stands, unless the line names a member or a place with it. */
 import { expect, it } from "vitest";
-import { shareRecording } from "../../src/workbench/core/stream/sharing/index.ts";
+import { shareRecording } from "#workbench/core/stream/sharing/index.ts";
 import {
   answerMarkdown,
   answerWithoutQuotes,
   reportOfLogs,
   statusToKeep,
-} from "../../src/diagnosis/core/answer/index.ts";
-import { recordingParts, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
-import { ANY_SYSTEM, SYSTEMS } from "../../src/diagnosis/core/logs/read/systems/index.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { recordingParts, wholeHistoryOf } from "#diagnosis/core/logs/index.ts";
+import { ANY_SYSTEM, SYSTEMS } from "#diagnosis/core/logs/read/systems/index.ts";
 import { readLines } from "../support/server/log-samples.ts";
 
 const TIME = "2026-01-05T10:00:08.400Z";

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { headerLine } from "../../src/workbench/core/stream/recording/index.ts";
+import { headerLine } from "#workbench/core/stream/recording/index.ts";
 import { watchDemo } from "../support/app/demo-fixture.ts";
 import { shortOrLong } from "../support/core/long.ts";
 import { runCommand } from "../support/server/run-command.ts";

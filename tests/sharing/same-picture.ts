@@ -1,10 +1,10 @@
 /** For tests: all that a recording shows in the page and to `check`, for comparing with its shared copy. */
-import { StreamCheck } from "../../src/classroom/core/check/index.ts";
-import { sessionHistory } from "../../src/workbench/app/store/index.ts";
-import { replicatedLogOf } from "../../src/workbench/app/store/replicated-log.ts";
-import { START, instant } from "../../src/viewer/core/base/index.ts";
-import { readRecording } from "../../src/workbench/core/stream/recording/index.ts";
-import { shareRecording } from "../../src/workbench/core/stream/sharing/index.ts";
+import { StreamCheck } from "#classroom/core/check/index.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { readRecording } from "#workbench/core/stream/recording/index.ts";
+import { shareRecording } from "#workbench/core/stream/sharing/index.ts";
 import { shownIn } from "../support/app/exporter-runs.ts";
 import { fakePage } from "../support/app/fake-session.ts";
 import { linkedReplays, numberedSteps } from "../support/app/linked-replays.ts";

@@ -1,7 +1,7 @@
 /** For tests of the merger's rules: an exporter's stream, written in a few words. */
-import { instant } from "../../src/viewer/core/base/index.ts";
-import { ExporterStream } from "../../src/workbench/core/stream/merge/exporter-stream.ts";
-import type { NodeReport, Origin } from "../../src/viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { ExporterStream } from "#workbench/core/stream/merge/exporter-stream.ts";
+import type { NodeReport, Origin } from "#viewer/core/protocol/index.ts";
 
 /** Reads `a:current|leader:3:12 b:unreachable`: uuid, state, and optionally term and last index. */
 export function reportsOf(members: string): NodeReport[] {

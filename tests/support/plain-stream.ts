@@ -1,12 +1,12 @@
 /** For tests: scripts what an exporter sends that uses nothing beyond the specification. */
-import { instant } from "../../src/viewer/core/base/index.ts";
-import { type Message, type Origin, encode } from "../../src/viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, type Origin, encode } from "#viewer/core/protocol/index.ts";
 import {
   LINE,
   type RecordingEntry,
   createLineWriter,
   headerLine,
-} from "../../src/workbench/core/stream/recording/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
 import { shownIn } from "./app/exporter-runs.ts";
 import { fakePage } from "./app/fake-session.ts";
 import { verdictAt } from "./verdicts.ts";

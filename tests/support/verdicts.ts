@@ -1,20 +1,17 @@
 /** For tests: what `raftglass status` would say of a recording that is cut off at each second. */
-import { CODES, shortAnswerOf } from "../../server/commands/status.ts";
-import { doubtOf, unconfirmed } from "../../server/diagnosis/answer/doubts.ts";
-import type { Remarks } from "../../src/workbench/core/history/detect/findings/index.ts";
-import type { ClusterState } from "../../src/workbench/core/stream/analysis/index.ts";
-import type { Problem } from "../../src/viewer/core/protocol/index.ts";
-import {
-  type RecordingEntry,
-  readRecording,
-} from "../../src/workbench/core/stream/recording/index.ts";
+import { CODES, shortAnswerOf } from "#server/commands/status.ts";
+import { doubtOf, unconfirmed } from "#server/diagnosis/answer/doubts.ts";
+import type { Remarks } from "#workbench/core/history/detect/findings/index.ts";
+import type { ClusterState } from "#workbench/core/stream/analysis/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import { type RecordingEntry, readRecording } from "#workbench/core/stream/recording/index.ts";
 import {
   type Answer,
   RecordingHistory,
   type Report,
   answerOf,
   reportOfRecording,
-} from "../../src/diagnosis/core/answer/index.ts";
+} from "#diagnosis/core/answer/index.ts";
 
 export interface Verdict {
   /** Where the recording was cut off, in milliseconds after its start. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeText } from "../../../src/workbench/core/inputs/index.ts";
+import { decodeText } from "#workbench/core/inputs/index.ts";
 import { readHandIns } from "./hand-ins.ts";
 
 const RUN =

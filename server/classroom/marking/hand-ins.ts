@@ -1,5 +1,5 @@
 /** Reads who handed in what from a list, a table or mail. */
-import { cellsIn } from "../../../src/viewer/core/base/index.ts";
+import { cellsIn } from "#viewer/core/base/index.ts";
 import { type ExerciseLink, LINK, type LinkedLine } from "./links-in-text.ts";
 import { findSetOffLines, readsLikeHeading } from "./list-headings.ts";
 import { mailsIn } from "./mails.ts";

@@ -3,7 +3,7 @@
  * saved as text, pasted, or forwarded within a raw one, and begin at their `From:` line.
  */
 import PostalMime, { type Attachment, type Email } from "postal-mime";
-import { decodeText } from "../../../src/workbench/core/inputs/index.ts";
+import { decodeText } from "#workbench/core/inputs/index.ts";
 import { htmlAsText } from "./html-lines.ts";
 import { linkedLines } from "./links-in-text.ts";
 import { type Mail, type MailLine, cutAtSenders, hasRun } from "./senders.ts";

@@ -1,6 +1,6 @@
 /** Takes lines from programs that connect over plain TCP: one connection for each process. */
 import { type Socket, createServer } from "node:net";
-import { type Result, ok } from "../../../src/viewer/core/base/index.ts";
+import { type Result, ok } from "#viewer/core/base/index.ts";
 import { type ListenOptions, listen } from "../../http/listen.ts";
 import type { PrintedLines } from "./printed-lines.ts";
 

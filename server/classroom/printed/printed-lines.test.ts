@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ORIGIN_FRAME } from "../../../src/viewer/core/protocol/index.ts";
+import { ORIGIN_FRAME } from "#viewer/core/protocol/index.ts";
 import { AnyLines } from "../../commands/any-lines.ts";
 import { PrintedLines } from "./printed-lines.ts";
 

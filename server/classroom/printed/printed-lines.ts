@@ -1,15 +1,10 @@
 /** Reads the messages that Raft programs print, and skips their other output. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { LineSplitter } from "../../../src/workbench/core/inputs/index.ts";
-import {
-  EMPTY_CLUSTER,
-  apply,
-  openDraft,
-  snapshotFrame,
-} from "../../../src/viewer/core/cluster/index.ts";
-import { PrintedLineReader } from "../../../src/classroom/core/printed/index.ts";
-import { ORIGIN_FRAME, decode, encode } from "../../../src/viewer/core/protocol/index.ts";
-import { type Past, writePast } from "../../../src/viewer/core/relay/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { LineSplitter } from "#workbench/core/inputs/index.ts";
+import { EMPTY_CLUSTER, apply, openDraft, snapshotFrame } from "#viewer/core/cluster/index.ts";
+import { PrintedLineReader } from "#classroom/core/printed/index.ts";
+import { ORIGIN_FRAME, decode, encode } from "#viewer/core/protocol/index.ts";
+import { type Past, writePast } from "#viewer/core/relay/index.ts";
 import type { LiveLines } from "../../exporter/live-exporter.ts";
 
 const ORIGIN = { madeBy: "program", kind: "Raft program" } as const;

@@ -6,8 +6,8 @@ import {
   leaderOf,
   seconds,
   worldAfter,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { type DemoCommand, decode } from "../../../src/viewer/core/protocol/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { type DemoCommand, decode } from "#viewer/core/protocol/index.ts";
 import { DemoDirector } from "../../demo/demo-director.ts";
 import { demoSetup, worldWithLeader } from "./cluster-setup.ts";
 import { demoReporting, demoSchedule, simulatedStage } from "./simulated-demo.ts";

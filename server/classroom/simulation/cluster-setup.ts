@@ -1,10 +1,5 @@
 /** The simulated clusters of `demo`, `pfsd` and `sim`: their size, pace and failures. */
-import {
-  type Fault,
-  type FaultId,
-  FAULTS,
-  type RaftVariant,
-} from "../../../src/classroom/core/raft/index.ts";
+import { type Fault, type FaultId, FAULTS, type RaftVariant } from "#classroom/core/raft/index.ts";
 import {
   type ClusterPace,
   type IdentifyHost,
@@ -20,8 +15,8 @@ import {
   nextEventAt,
   seconds,
   setupOf,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { randomFrom } from "../../../src/viewer/core/base/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
 
 export interface SimulatedClusterFlags {
   /** The number of all nodes. Those beyond 15 are learners. */

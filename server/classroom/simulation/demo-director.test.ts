@@ -1,8 +1,8 @@
 /** The demo's buttons, held against the simulated world. */
 import { expect, it } from "vitest";
-import { leaderOf } from "../../../src/classroom/core/simulation/index.ts";
-import type { DemoAction } from "../../../src/viewer/core/protocol/index.ts";
-import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
+import { leaderOf } from "#classroom/core/simulation/index.ts";
+import type { DemoAction } from "#viewer/core/protocol/index.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { demoSetup, worldWithLeader } from "./cluster-setup.ts";
 import { Audience } from "../../demo/audience.ts";
 import { DemoDirector } from "../../demo/demo-director.ts";

@@ -1,12 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { START } from "../../../src/viewer/core/base/index.ts";
-import {
-  worldAfter,
-  inMilliseconds,
-  leaderOf,
-} from "../../../src/classroom/core/simulation/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { worldAfter, inMilliseconds, leaderOf } from "#classroom/core/simulation/index.ts";
 import { type HubViewer, createHub } from "../../exporter/broadcast.ts";
-import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { pfsdSetup, worldWithLeader } from "./cluster-setup.ts";
 import { type PfsdQuirks, createQuirkyHub } from "./pfsd-quirks.ts";
 import { runInRealTime } from "./real-time-pace.ts";

@@ -1,5 +1,5 @@
 /** Makes an exporter imitate the ways in which builds of pfsd deviate from the Export API. */
-import { type World, leaderOf } from "../../../src/classroom/core/simulation/index.ts";
+import { type World, leaderOf } from "#classroom/core/simulation/index.ts";
 import type { Hub, HubViewer } from "../../exporter/broadcast.ts";
 
 export interface PfsdQuirks {

@@ -1,12 +1,7 @@
 import { describe, expect, it } from "vitest";
-import {
-  type World,
-  createWorld,
-  seconds,
-  setupOf,
-} from "../../../src/classroom/core/simulation/index.ts";
+import { type World, createWorld, seconds, setupOf } from "#classroom/core/simulation/index.ts";
 import { type ScheduledActions, STEPS_PER_SLICE, runInRealTime } from "./real-time-pace.ts";
-import { type ManualClock, createManualClock } from "../../../tests/support/server/manual-clock.ts";
+import { type ManualClock, createManualClock } from "#tests/support/server/manual-clock.ts";
 
 interface Lived {
   readonly clock: ManualClock;

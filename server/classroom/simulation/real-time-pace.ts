@@ -6,7 +6,7 @@ import {
   type World,
   worldAfter,
   advance,
-} from "../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import type { ProcessClock } from "../../shared/clock.ts";
 
 /** Actions on a simulated world at fixed times, such as the crash of the leader in the demo. */

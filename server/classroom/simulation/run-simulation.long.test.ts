@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createTrace, nextEventAt, replay } from "../../../src/classroom/core/simulation/index.ts";
+import { createTrace, nextEventAt, replay } from "#classroom/core/simulation/index.ts";
 import { type SimulationResult, runSimulation } from "../../commands/sim.ts";
 import { faultySetup } from "./cluster-setup.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decode } from "../../../src/viewer/core/protocol/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import { demoSetup, worldWithLeader } from "./cluster-setup.ts";
 import { demoReporting } from "./simulated-demo.ts";
 import { createSimulationMessages } from "./simulation-exporter.ts";

@@ -6,8 +6,8 @@ import {
   clientRequestsOf,
   leaderOf,
   milliseconds,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { canRetry } from "../../../src/viewer/core/clients/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { canRetry } from "#viewer/core/clients/index.ts";
 import type { Audience } from "../../demo/audience.ts";
 import { DemoDirector, type DemoStage } from "../../demo/demo-director.ts";
 import { type DemoCluster, demoScript, votersFromLeader } from "../../demo/demo-script.ts";

@@ -1,6 +1,6 @@
 import type { RunningExporter } from "../../exporter/exporter-server.ts";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -8,16 +8,16 @@ import {
   apply,
   closeDraft,
   openDraft,
-} from "../../../src/viewer/core/cluster/index.ts";
-import { type Message, decode } from "../../../src/viewer/core/protocol/index.ts";
-import { createWorld, leaderOf } from "../../../src/classroom/core/simulation/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Message, decode } from "#viewer/core/protocol/index.ts";
+import { createWorld, leaderOf } from "#classroom/core/simulation/index.ts";
 import { createAccessGuard } from "../../http/access-guard.ts";
 import { type SimulationExporterOptions, openSimulationExporter } from "./simulation-exporter.ts";
 import { daemonIdentity, demoSetup, pfsdSetup, worldWithLeader } from "./cluster-setup.ts";
 import { demoSchedule } from "./simulated-demo.ts";
-import { type ManualClock, createManualClock } from "../../../tests/support/server/manual-clock.ts";
-import { opened } from "../../../tests/support/server/temporary.ts";
-import { type TestViewer, watch } from "../../../tests/support/server/test-viewer.ts";
+import { type ManualClock, createManualClock } from "#tests/support/server/manual-clock.ts";
+import { opened } from "#tests/support/server/temporary.ts";
+import { type TestViewer, watch } from "#tests/support/server/test-viewer.ts";
 
 /** Any message of version 0.1, with the fields that it must have and no others. */
 const UUID = '"[0-9a-f-]{36}"';

@@ -1,20 +1,20 @@
 /** Serves a simulated cluster as an exporter: all viewers see the same world. */
 import type { IncomingMessage } from "node:http";
-import { type Result, START, entryOf, ok } from "../../../src/viewer/core/base/index.ts";
-import { KeptPast } from "../../../src/workbench/core/stream/merge/index.ts";
+import { type Result, START, entryOf, ok } from "#viewer/core/base/index.ts";
+import { KeptPast } from "#workbench/core/stream/merge/index.ts";
 import {
   type Dialect,
   type Message,
   type NodeReport,
   encode,
-} from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   ClusterReporter,
   type FactListener,
   type ReporterOptions,
   type World,
   inMilliseconds,
-} from "../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { askedPast } from "../../exporter/asked-past.ts";
 import { type HubViewer, createHub } from "../../exporter/broadcast.ts";
 import {

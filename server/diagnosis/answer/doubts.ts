@@ -6,9 +6,9 @@ import {
   type Report,
   REPLICATION_S,
   lacksOnlyMajority,
-} from "../../../src/diagnosis/core/answer/index.ts";
-import { countOf } from "../../../src/viewer/core/base/index.ts";
-import { QUIET_LOGS_MS } from "../../../src/workbench/core/stream/failure-detector/index.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
+import { QUIET_LOGS_MS } from "#workbench/core/stream/failure-detector/index.ts";
 import type { HistoryForms } from "./history-forms.ts";
 import { LogClock } from "../live/log-clock.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Problem } from "../../../src/viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { earlierText } from "./earlier-problems.ts";
 
 function problem(kind: string, effect: Problem["effect"], from: number, until: number): Problem {

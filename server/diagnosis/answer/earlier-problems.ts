@@ -1,5 +1,5 @@
 /** Chooses the one problem that `status` names of those that are over. */
-import { EFFECTS, type Problem } from "../../../src/viewer/core/protocol/index.ts";
+import { EFFECTS, type Problem } from "#viewer/core/protocol/index.ts";
 
 /**
  * Names the worst problem of the last trouble: of those that lasted until the last problem began. A

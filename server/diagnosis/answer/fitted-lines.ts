@@ -1,5 +1,5 @@
 /** Fits the parts of a short answer into twelve lines of a terminal. */
-import { displayText, sumOf, widthOf, wrapWords } from "../../../src/viewer/core/base/index.ts";
+import { displayText, sumOf, widthOf, wrapWords } from "#viewer/core/base/index.ts";
 
 export interface Part {
   readonly text: string;

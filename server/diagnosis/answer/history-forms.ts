@@ -1,5 +1,5 @@
 /** What `history` and `status` have found in a source. */
-import type { Report } from "../../../src/diagnosis/core/answer/index.ts";
+import type { Report } from "#diagnosis/core/answer/index.ts";
 
 /** A history in each form that can be asked for. */
 export interface HistoryForms {

@@ -1,17 +1,13 @@
 /** The members, leaders and elections that `history --json` prints: see docs/reference/json.md. */
-import { extended } from "../../../src/viewer/core/base/index.ts";
+import { extended } from "#viewer/core/base/index.ts";
 import {
   type RecordingHistory,
   type Report,
   leadershipsIn,
   placeJson,
   timeFields,
-} from "../../../src/diagnosis/core/answer/index.ts";
-import {
-  type LogHistory,
-  type ReadLogs,
-  placesOf,
-} from "../../../src/diagnosis/core/logs/index.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { type LogHistory, type ReadLogs, placesOf } from "#diagnosis/core/logs/index.ts";
 
 export function logsJson(
   report: Report,

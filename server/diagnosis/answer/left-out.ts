@@ -1,6 +1,6 @@
 /** Names the files that an answer leaves out, briefly enough for `status`. */
-import { countOf, displayText, listOf, plural } from "../../../src/viewer/core/base/index.ts";
-import { type LogHistory, fileName } from "../../../src/diagnosis/core/logs/index.ts";
+import { countOf, displayText, listOf, plural } from "#viewer/core/base/index.ts";
+import { type LogHistory, fileName } from "#diagnosis/core/logs/index.ts";
 
 const FILES_NAMED = 3;
 

@@ -1,10 +1,6 @@
 /** Shortens long names of members, so that they leave room for the rest of a sentence. */
-import type { Problem } from "../../../src/viewer/core/protocol/index.ts";
-import {
-  type LogMember,
-  isAddress,
-  isWildcardAddress,
-} from "../../../src/diagnosis/core/logs/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import { type LogMember, isAddress, isWildcardAddress } from "#diagnosis/core/logs/index.ts";
 
 const LONG = 32;
 const KEPT = 20;

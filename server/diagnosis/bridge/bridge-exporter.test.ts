@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { decode } from "../../../src/viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import { connectToBridge } from "./bridge-exporter.ts";
 import type { Bridge } from "./bridge.ts";
 import type { ClusterFacts } from "./cluster-facts.ts";

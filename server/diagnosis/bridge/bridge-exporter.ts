@@ -1,6 +1,6 @@
 /** Sends a bridge's messages to the viewers of an exporter, or to a recorder. */
-import { type Result, START, ok } from "../../../src/viewer/core/base/index.ts";
-import { encode } from "../../../src/viewer/core/protocol/index.ts";
+import { type Result, START, ok } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { createHub } from "../../exporter/broadcast.ts";
 import type { ExporterHandlers } from "../../exporter/exporter-client.ts";
 import { type ExporterOptions, openExporter } from "../../exporter/exporter-server.ts";

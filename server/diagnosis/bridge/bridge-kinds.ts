@@ -1,5 +1,5 @@
 /** The kinds of clusters that can be watched. */
-import type { Result } from "../../../src/viewer/core/base/index.ts";
+import type { Result } from "#viewer/core/base/index.ts";
 import { systemClock } from "../../shared/clock.ts";
 import type { Bridge, BridgeFlags, BridgeKind, OpenBridgeOptions } from "./bridge.ts";
 import { ETCD_BRIDGE } from "./etcd/index.ts";

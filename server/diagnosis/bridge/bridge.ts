@@ -1,7 +1,7 @@
 /** The contract of a bridge, which watches one kind of real cluster: see CONTRIBUTING.md. */
 import type { Command } from "commander";
-import type { Result } from "../../../src/viewer/core/base/index.ts";
-import type { Origin } from "../../../src/viewer/core/protocol/index.ts";
+import type { Result } from "#viewer/core/base/index.ts";
+import type { Origin } from "#viewer/core/protocol/index.ts";
 import type { ProcessClock } from "../../shared/clock.ts";
 import type { ClusterFacts } from "./cluster-facts.ts";
 

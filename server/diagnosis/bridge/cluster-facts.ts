@@ -1,11 +1,7 @@
 /** The facts of a cluster at one time: only what its members reported. */
-import { compareNames } from "../../../src/viewer/core/base/index.ts";
-import type {
-  ProblemFinding,
-  MemberSettings,
-  Program,
-} from "../../../src/workbench/core/problems/index.ts";
-import type { LinkFault } from "../../../src/viewer/core/protocol/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
+import type { ProblemFinding, MemberSettings, Program } from "#workbench/core/problems/index.ts";
+import type { LinkFault } from "#viewer/core/protocol/index.ts";
 
 /** The leader's view of one member. */
 export interface LogProgress {

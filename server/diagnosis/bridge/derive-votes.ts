@@ -1,5 +1,5 @@
 /** Derives elections from the members' terms and votes: one vote per term (Raft, section 5.2). */
-import type { EventMessage } from "../../../src/viewer/core/protocol/index.ts";
+import type { EventMessage } from "#viewer/core/protocol/index.ts";
 import type { ClusterFacts, MemberFacts } from "./cluster-facts.ts";
 import { type Derivation, derivedEvent, membersById } from "./derived-event.ts";
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { EventMessage } from "../../../src/viewer/core/protocol/index.ts";
+import type { EventMessage } from "#viewer/core/protocol/index.ts";
 import { deriveEvents } from "./derive.ts";
 import type { ClusterFacts, MemberFacts, TrafficCounters } from "./cluster-facts.ts";
 

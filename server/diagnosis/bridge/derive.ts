@@ -1,5 +1,5 @@
 /** Derives the events that must have happened between two polls. Each one names its evidence. */
-import type { EventMessage } from "../../../src/viewer/core/protocol/index.ts";
+import type { EventMessage } from "#viewer/core/protocol/index.ts";
 import type { ClusterFacts, MemberFacts, TrafficCounters } from "./cluster-facts.ts";
 import { deriveVotes } from "./derive-votes.ts";
 import { derivedEvent, increaseOf, membersById } from "./derived-event.ts";

@@ -1,6 +1,6 @@
 /** The shape of every derived event, and helpers to compare facts. */
-import { memoizeWeak } from "../../../src/viewer/core/base/index.ts";
-import type { EventMessage } from "../../../src/viewer/core/protocol/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
+import type { EventMessage } from "#viewer/core/protocol/index.ts";
 import type { MemberFacts } from "./cluster-facts.ts";
 
 export interface Derivation {

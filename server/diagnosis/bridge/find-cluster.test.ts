@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import {
   CONNECTION_REFUSED,
   CONNECTION_LOST,

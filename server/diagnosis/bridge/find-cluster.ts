@@ -1,5 +1,5 @@
 /** How every bridge starts: asks each URL, collects the failures, and refuses mixed clusters. */
-import { type Result, fail, listOf, ok } from "../../../src/viewer/core/base/index.ts";
+import { type Result, fail, listOf, ok } from "#viewer/core/base/index.ts";
 import { type RequestFailure, type RequestFailureKind, faultOf } from "./client/failure.ts";
 
 export interface ClusterSearch<Target, Found> {

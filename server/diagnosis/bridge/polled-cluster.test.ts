@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createManualClock } from "../../../tests/support/server/manual-clock.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { startPolling } from "./polled-cluster.ts";
 
 /** Lets everything happen that waits for a promise. */

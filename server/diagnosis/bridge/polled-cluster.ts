@@ -1,5 +1,5 @@
 /** Polls the members of a cluster, for the bridges to etcd, NATS and RabbitMQ. */
-import { countOf } from "../../../src/viewer/core/base/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../shared/clock.ts";
 import type { Bridge } from "./bridge.ts";
 import type { ClusterFacts } from "./cluster-facts.ts";

@@ -1,6 +1,6 @@
 /** Watches a cluster only for as long as it takes to tell whether it is healthy. */
-import { displayText, listOf } from "../../../src/viewer/core/base/index.ts";
-import { type Message, encode } from "../../../src/viewer/core/protocol/index.ts";
+import { displayText, listOf } from "#viewer/core/base/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 import type { ProcessClock } from "../../shared/clock.ts";
 import { createFactsReporter, stateMessageOf } from "./bridge-messages.ts";
 import type { Bridge } from "./bridge.ts";

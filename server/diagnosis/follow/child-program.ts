@@ -1,7 +1,7 @@
 /** Runs ssh or kubectl so that it can't prompt, can't hang unnoticed, and leaves nothing behind. */
 import { spawn } from "node:child_process";
 import type { Writable } from "node:stream";
-import { displayText } from "../../../src/viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 
 /** A program failed. The message is the reason, in the program's own words if it printed any. */
 export class ProgramError extends Error {

@@ -1,13 +1,7 @@
 /** Follows files and folders, on this machine and through ssh on others. */
 import { setMaxListeners } from "node:events";
 import { existsSync } from "node:fs";
-import {
-  type Result,
-  displayText,
-  fail,
-  groupBy,
-  ok,
-} from "../../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, groupBy, ok } from "#viewer/core/base/index.ts";
 import { ProgramError } from "./child-program.ts";
 import { FileWatch, type FileWatchOptions } from "./files/file-watch.ts";
 import { FolderChanges } from "./files/folder-changes.ts";

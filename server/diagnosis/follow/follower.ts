@@ -1,5 +1,5 @@
 /** What all followers of logs share: their interface, and their pauses between attempts. */
-import { type Result, backoffDelay } from "../../../src/viewer/core/base/index.ts";
+import { type Result, backoffDelay } from "#viewer/core/base/index.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /** One log: a file with all its rotations, or a container with all its restarts. */

@@ -1,5 +1,5 @@
 /** Turns bytes that arrive in pieces into whole lines, each ending in `\n`. */
-import { PieceDecoder } from "../../../src/workbench/core/inputs/index.ts";
+import { PieceDecoder } from "#workbench/core/inputs/index.ts";
 
 /** The most characters that are kept of an unfinished line. */
 const LINE_LIMIT = 1_000_000;

@@ -1,8 +1,8 @@
 /** What names mean: those of rotated files, and those on the command line. */
 import { describe, expect, it, onTestFinished } from "vitest";
-import { folderOf } from "../../../tests/support/server/temporary.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import { followTargetOf } from "./follow-files.ts";
-import { logsAmong } from "../../../src/diagnosis/core/logs/index.ts";
+import { logsAmong } from "#diagnosis/core/logs/index.ts";
 
 describe("the files of one log", () => {
   it.each([

@@ -1,14 +1,14 @@
 /** Rebuilds the cluster after any number of a history's messages, from periodic copies. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import type { TimedMessage } from "../../../src/diagnosis/core/logs/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { TimedMessage } from "#diagnosis/core/logs/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
   assess,
   reduce,
   snapshotOf,
-} from "../../../src/viewer/core/cluster/index.ts";
-import type { StateMessage } from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { StateMessage } from "#viewer/core/protocol/index.ts";
 
 /** The interval, in messages, at which a copy of the cluster is kept. */
 const STEP = 256;

@@ -6,16 +6,16 @@ import {
   hasRoles,
   historyOf,
   wholeHistoryOf,
-} from "../../../src/diagnosis/core/logs/index.ts";
-import { explanationsOf } from "../../../src/diagnosis/core/logs/recording/explanations.ts";
-import { messagesOf } from "../../../src/diagnosis/core/logs/recording/to-recording.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, assess, reduce } from "../../../src/viewer/core/cluster/index.ts";
-import { type Message, decode } from "../../../src/viewer/core/protocol/index.ts";
-import { type Past, readPast, writePast } from "../../../src/viewer/core/relay/index.ts";
-import { type TimedLine, trueOutages } from "../../../tests/support/server/true-outages.ts";
+} from "#diagnosis/core/logs/index.ts";
+import { explanationsOf } from "#diagnosis/core/logs/recording/explanations.ts";
+import { messagesOf } from "#diagnosis/core/logs/recording/to-recording.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, assess, reduce } from "#viewer/core/cluster/index.ts";
+import { type Message, decode } from "#viewer/core/protocol/index.ts";
+import { type Past, readPast, writePast } from "#viewer/core/relay/index.ts";
+import { type TimedLine, trueOutages } from "#tests/support/server/true-outages.ts";
 import { LiveLogs } from "./live-logs.ts";
-import { shortOrLong } from "../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const outages = trueOutages();
 const linesOf = (name: string) => outages.find((outage) => outage.name === name)!.lines;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { carriedBy } from "../../../tests/support/core/problem-fixture.ts";
+import { carriedBy } from "#tests/support/core/problem-fixture.ts";
 import { LiveLogs } from "./live-logs.ts";
 
 it("a late viewer of followed logs, such as a relay, gets the problems that last", () => {

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { OPENED_PATH } from "../../../src/viewer/core/base/index.ts";
+import { OPENED_PATH } from "#viewer/core/base/index.ts";
 import { STORED_BYTES } from "../../recording/piped-input.ts";
 
 export const COPIES_PATH = `${OPENED_PATH}1/`;

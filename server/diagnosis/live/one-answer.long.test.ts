@@ -10,23 +10,23 @@ import {
   answerMarkdown,
   answerOf,
   statusToKeep,
-} from "../../../src/diagnosis/core/answer/index.ts";
-import { START, entryOf, groupBy } from "../../../src/viewer/core/base/index.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { START, entryOf, groupBy } from "#viewer/core/base/index.ts";
 import {
   LiveHistory,
   LogReader,
   recordingText,
   wholeHistoryOf,
-} from "../../../src/diagnosis/core/logs/index.ts";
-import { assessSituation } from "../../../src/workbench/core/stream/analysis/index.ts";
+} from "#diagnosis/core/logs/index.ts";
+import { assessSituation } from "#workbench/core/stream/analysis/index.ts";
 import {
   LINE,
   createLineWriter,
   headerLine,
   readRecording,
-} from "../../../src/workbench/core/stream/recording/index.ts";
-import { shortOrLong } from "../../../tests/support/core/long.ts";
-import { type TimedLine, trueOutages } from "../../../tests/support/server/true-outages.ts";
+} from "#workbench/core/stream/recording/index.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
+import { type TimedLine, trueOutages } from "#tests/support/server/true-outages.ts";
 import { LiveLogs } from "./live-logs.ts";
 
 const outages = trueOutages();

@@ -1,7 +1,7 @@
 /**
  * Finds out which system answers at the given addresses, and records its cluster for a few seconds.
  */
-import { type Result, fail, listOf, ok } from "../../../src/viewer/core/base/index.ts";
+import { type Result, fail, listOf, ok } from "#viewer/core/base/index.ts";
 import { BRIDGE_KINDS, openBridge } from "../bridge/bridge-kinds.ts";
 import type { BridgeKind } from "../bridge/bridge.ts";
 import { type CredentialFlags, readTls } from "../bridge/client/credentials.ts";

@@ -1,5 +1,5 @@
 /** Records the past of a cluster's exporters, and some seconds more, into a temporary file. */
-import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { ConnectionProblem } from "../../exporter/connection-problem.ts";
 import type { OpenedBytes } from "../../recording/input-files.ts";
 import { createLineSink } from "../../recording/recording-writer.ts";

@@ -1,8 +1,8 @@
 /** Reads the previous and current logs of the pods that `history --kubectl` names. */
 import { setMaxListeners } from "node:events";
-import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
-import { decoded } from "../../../src/workbench/core/inputs/index.ts";
-import { noRaftText, readLogs } from "../../../src/diagnosis/core/logs/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
+import { decoded } from "#workbench/core/inputs/index.ts";
+import { noRaftText, readLogs } from "#diagnosis/core/logs/index.ts";
 import { ProgramError } from "../follow/child-program.ts";
 import { ContainerLog } from "../follow/pods/container-log.ts";
 import { type PodContainer, type PodQuery, findContainers } from "../follow/pods/kubectl.ts";

@@ -1,5 +1,5 @@
 /** What opening files gives: a recording, logs, or the reason why it is neither. */
-import type { ReadLogs } from "../../../src/diagnosis/core/logs/index.ts";
+import type { ReadLogs } from "#diagnosis/core/logs/index.ts";
 import type { OpenFailure, OpenedBytes } from "../../recording/input-files.ts";
 
 export type OpenedFiles =

@@ -1,10 +1,6 @@
 /** The script of a worker thread that reads log files in parallel with the main thread. */
 import { parentPort } from "node:worker_threads";
-import {
-  type ThreadEvent,
-  readAlone,
-  transferListOf,
-} from "../../../src/diagnosis/core/logs/index.ts";
+import { type ThreadEvent, readAlone, transferListOf } from "#diagnosis/core/logs/index.ts";
 import { openStored } from "../../recording/stored-bytes.ts";
 import type { ThreadRequest } from "./reading-threads.ts";
 

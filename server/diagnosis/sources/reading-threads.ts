@@ -1,7 +1,7 @@
 /** Starts the worker threads that read log files in parallel with the main thread. */
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
-import type { Threads } from "../../../src/diagnosis/core/logs/index.ts";
+import type { Threads } from "#diagnosis/core/logs/index.ts";
 
 export interface ThreadRequest {
   readonly path: string;

@@ -1,8 +1,8 @@
 /** Texts of “Break a rule”, with the properties of Raft (Figure 3 of the paper, and more). */
-import type { Instant } from "../../viewer/core/base/index.ts";
-import { FAULTS, type FaultId, type RaftProperty } from "../core/raft/index.ts";
-import { formatInstant } from "../../workbench/app/store/format.text.ts";
-import type { Invariant, SimulatedViolation } from "../core/invariants/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { FAULTS, type FaultId, type RaftProperty } from "#classroom/core/raft/index.ts";
+import { formatInstant } from "#workbench/app/store/format.text.ts";
+import type { Invariant, SimulatedViolation } from "#classroom/core/invariants/index.ts";
 
 export const PROPERTY_TEXT: Readonly<Record<RaftProperty | Invariant, string>> = {
   ElectionSafety: "Election Safety: at most one leader in a term",

@@ -1,6 +1,6 @@
 /** The words of a teacher's own lesson and its editor. */
-import { countOf, displayText } from "../../viewer/core/base/index.ts";
-import { CAPTION_LIMITS, type Microseconds } from "../core/simulation/index.ts";
+import { countOf, displayText } from "#viewer/core/base/index.ts";
+import { CAPTION_LIMITS, type Microseconds } from "#classroom/core/simulation/index.ts";
 
 const inSeconds = (at: Microseconds): string => `${(Math.floor(at / 100_000) / 10).toFixed(1)} s`;
 

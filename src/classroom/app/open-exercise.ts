@@ -1,7 +1,7 @@
 /** Opens an exercise. Loaded on its own, because a plain simulation needs no exercises. */
-import { displayText } from "../../viewer/core/base/index.ts";
-import { EXERCISES, startOf } from "../core/exercises/index.ts";
-import { encodeRun } from "../core/simulation/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { EXERCISES, startOf } from "#classroom/core/exercises/index.ts";
+import { encodeRun } from "#classroom/core/simulation/index.ts";
 import { type SimulationHost, showSimulation } from "./simulation/index.ts";
 import { startPlayground } from "./playground/playground-state.ts";
 

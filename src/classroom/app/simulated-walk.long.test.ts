@@ -2,24 +2,30 @@
  * What is seen of a simulation after any walk through its time, forks too, is what a fresh run up
  * to there shows: the picture, every figure, and all that is true in it.
  */
-import { EventLogHistory } from "../../workbench/core/history/intake/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadRuleFinder } from "./own-raft/load-rule-finder.ts";
 import { controlsOf, simulationOf } from "./simulation-view.ts";
-import { instant } from "../../viewer/core/base/index.ts";
-import type { Cluster } from "../../viewer/core/cluster/index.ts";
-import { type Action, type Run, decodeRun, encodeRun, setupOf } from "../core/simulation/index.ts";
-import { Timeline } from "../../workbench/core/picture/timeline/index.ts";
-import { SessionController } from "../../workbench/app/store/session-controller.ts";
-import { fakePort } from "../../../tests/support/app/fake-port.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import {
+  type Action,
+  type Run,
+  decodeRun,
+  encodeRun,
+  setupOf,
+} from "#classroom/core/simulation/index.ts";
+import { Timeline } from "#workbench/core/picture/timeline/index.ts";
+import { SessionController } from "#workbench/app/store/session-controller.ts";
+import { fakePort } from "#tests/support/app/fake-port.ts";
 import { type SimulationStart, openSimulation } from "./simulation/open-simulation.ts";
-import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
-import { createAppStore } from "../../workbench/app/store/index.ts";
-import { openPlayhead } from "../../workbench/app/playback/index.ts";
-import { createPictureSummary, summarizeFigures } from "../../../tests/support/app/fake-viewer.ts";
-import { initialMembers } from "../../viewer/core/event-log/event-log-cursor.ts";
-import { shortOrLong } from "../../../tests/support/core/long.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { createAppStore } from "#workbench/app/store/index.ts";
+import { openPlayhead } from "#workbench/app/playback/index.ts";
+import { createPictureSummary, summarizeFigures } from "#tests/support/app/fake-viewer.ts";
+import { initialMembers } from "#viewer/core/event-log/event-log-cursor.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 /** Longer than the pause between two reports of tables and truth. */
 const SOON_MS = 300;

@@ -1,8 +1,8 @@
 /** Texts of the playground's More panel: server, cluster, network and run. */
-import { selectionText } from "../../workbench/app/ui/actions/index.ts";
-import type { Instant } from "../../viewer/core/base/index.ts";
-import type { PaceName } from "../core/simulation/index.ts";
-import { formatCount, formatInstant } from "../../workbench/app/store/format.text.ts";
+import { selectionText } from "#workbench/app/ui/actions/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { PaceName } from "#classroom/core/simulation/index.ts";
+import { formatCount, formatInstant } from "#workbench/app/store/format.text.ts";
 import type {
   FollowerProgress,
   SimulatedEntry,

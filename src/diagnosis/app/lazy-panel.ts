@@ -1,7 +1,7 @@
 /**
  * The side panel's components for logs. They need the log parsers, so they are loaded on demand.
  */
-import { lazyParts } from "../../workbench/app/ui/lazy-part.tsx";
+import { lazyParts } from "#workbench/app/ui/lazy-part.tsx";
 
 const part = lazyParts(() => import("./panel/index.ts"));
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { logGapsOf } from "./log-times.ts";
-import { etcdLine, openTexts } from "../../../tests/support/app/logs-fixture.ts";
+import { etcdLine, openTexts } from "#tests/support/app/logs-fixture.ts";
 
 const A = "a1000000000000a1";
 const B = "b2000000000000b2";

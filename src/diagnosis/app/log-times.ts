@@ -1,8 +1,8 @@
 /**
  * Converts between the times in opened logs and the page's clock. A live page doesn't load this.
  */
-import { type Instant, instant } from "../../viewer/core/base/index.ts";
-import type { LogHistory, MemberGap } from "../core/logs/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { LogHistory, MemberGap } from "#diagnosis/core/logs/index.ts";
 import type { ReadHistory } from "./opened-logs.ts";
 
 /** Converts a corrected log time to the page's clock, which starts at the history's first fact. */

@@ -1,7 +1,7 @@
 /** Texts of the panel of log lines. */
-import { listOf } from "../../viewer/core/base/index.ts";
-import type { AllGroups } from "../core/logs/index.ts";
-import { formatCount, formatNumber } from "../../workbench/app/store/format.text.ts";
+import { listOf } from "#viewer/core/base/index.ts";
+import type { AllGroups } from "#diagnosis/core/logs/index.ts";
+import { formatCount, formatNumber } from "#workbench/app/store/format.text.ts";
 
 interface Gap {
   readonly member: string;

@@ -7,9 +7,9 @@ import {
   answerMarkdown,
   answerOf,
   answerWithoutQuotes,
-} from "../core/answer/index.ts";
-import { readRecording } from "../../workbench/core/stream/recording/index.ts";
-import type { SessionLogs } from "../../workbench/app/store/session-logs.ts";
+} from "#diagnosis/core/answer/index.ts";
+import { readRecording } from "#workbench/core/stream/recording/index.ts";
+import type { SessionLogs } from "#workbench/app/store/session-logs.ts";
 import { asOpened } from "./opened-logs.ts";
 
 export function markdownOfLogs(shown: SessionLogs, keepsTexts: boolean): string {

@@ -1,7 +1,7 @@
 /** The logs behind an open history: what they say, and their original lines. */
-import type { LogHistory, ReadLogs } from "../core/logs/index.ts";
-import type { AppState } from "../../workbench/app/store/app-store.ts";
-import type { LogsAnswer, SessionLogs } from "../../workbench/app/store/session-logs.ts";
+import type { LogHistory, ReadLogs } from "#diagnosis/core/logs/index.ts";
+import type { AppState } from "#workbench/app/store/app-store.ts";
+import type { LogsAnswer, SessionLogs } from "#workbench/app/store/session-logs.ts";
 
 export interface LogLine {
   /** The line number, counted from 1. */

@@ -1,14 +1,14 @@
 /** Shows logs that have been read, as the page's source. */
-import { displayText, instant } from "../../viewer/core/base/index.ts";
-import type { FileOpenerDeps } from "../../workbench/app/files/open/index.ts";
-import { inputFromText } from "../../workbench/app/files/open/player.ts";
+import { displayText, instant } from "#viewer/core/base/index.ts";
+import type { FileOpenerDeps } from "#workbench/app/files/open/index.ts";
+import { inputFromText } from "#workbench/app/files/open/player.ts";
 import type { LogsRead, PlayableHistory } from "./reading/read-log-files.ts";
 import { withViewerParts } from "./viewer-parts.ts";
-import { historyEnd } from "../core/logs/index.ts";
+import { historyEnd } from "#diagnosis/core/logs/index.ts";
 import { readerOf } from "./line-file.ts";
 import { instantIn } from "./log-times.ts";
 import { type HistoryChoice, type ReadHistory, selectOpenedLogs } from "./opened-logs.ts";
-import { openPlayhead } from "../../workbench/app/playback/index.ts";
+import { openPlayhead } from "#workbench/app/playback/index.ts";
 
 /** Logs that were read. `reading` gives their history for another Raft group or clock. */
 export interface OpenLogs extends LogsRead {

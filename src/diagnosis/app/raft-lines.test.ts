@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { instant } from "../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { lineOf } from "./raft-lines.ts";
-import { etcdLine, openTexts } from "../../../tests/support/app/logs-fixture.ts";
+import { etcdLine, openTexts } from "#tests/support/app/logs-fixture.ts";
 
 const A = "a1000000000000a1";
 const B = "b2000000000000b2";

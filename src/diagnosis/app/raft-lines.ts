@@ -1,13 +1,13 @@
 /** Gives log lines their corrected times and writers, and lists the lines that are about Raft. */
-import { type Instant, firstIndexWhere, memoizeWeak } from "../../viewer/core/base/index.ts";
+import { type Instant, firstIndexWhere, memoizeWeak } from "#viewer/core/base/index.ts";
 import {
   type LinePlace,
   type LogHistory,
   type TimedFact,
   clockOffsetAt,
   unwrap,
-} from "../core/logs/index.ts";
-import type { ShownFact } from "../../workbench/app/store/session-logs.ts";
+} from "#diagnosis/core/logs/index.ts";
+import type { ShownFact } from "#workbench/app/store/session-logs.ts";
 import { instantIn } from "./log-times.ts";
 import type { LogLine } from "./opened-logs.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { etcdLine, openTexts } from "../../../tests/support/app/logs-fixture.ts";
+import { etcdLine, openTexts } from "#tests/support/app/logs-fixture.ts";
 import { type SearchProgress, searchLines } from "./search-lines.ts";
 
 const A = "a1000000000000a1";

@@ -1,8 +1,8 @@
 /**
  * Extends opened logs with the data and functions that the viewer's cards, lists and timeline need.
  */
-import { historyEnd, isUndated } from "../core/logs/index.ts";
-import type { SessionLogs } from "../../workbench/app/store/session-logs.ts";
+import { historyEnd, isUndated } from "#diagnosis/core/logs/index.ts";
+import type { SessionLogs } from "#workbench/app/store/session-logs.ts";
 import { instantIn, logGapsOf } from "./log-times.ts";
 import type { OpenedLogs, ReadHistory } from "./opened-logs.ts";
 

@@ -1,29 +1,26 @@
 /** Answers the page's requests about files. Runs in the worker, or in a page that has none. */
-import { type Instant, type Result, displayText } from "../../viewer/core/base/index.ts";
+import { type Instant, type Result, displayText } from "#viewer/core/base/index.ts";
 import {
   InputError,
   type OpenedRecording,
   type RecordingPart,
   openInputs,
-} from "../../workbench/core/inputs/index.ts";
-import { ReadAhead, type Threads } from "../../diagnosis/core/logs/index.ts";
+} from "#workbench/core/inputs/index.ts";
+import { ReadAhead, type Threads } from "#diagnosis/core/logs/index.ts";
 import { TEXT_FORMATS } from "../text-formats.ts";
-import type { HistoryChoice } from "../../diagnosis/app/opened-logs.ts";
-import type { OpenedFile } from "../../workbench/app/store/index.ts";
-import type { ResumePoint } from "../../workbench/app/files/reading/stored-recordings.ts";
-import { BatchWriter, type EntryBatch } from "../../workbench/app/files/reading/batch.ts";
-import { namedBytes } from "../../workbench/app/files/reading/blob-bytes.ts";
-import {
-  EntryReader,
-  type RecordingIndex,
-} from "../../workbench/app/files/reading/entry-reader.ts";
+import type { HistoryChoice } from "#diagnosis/app/opened-logs.ts";
+import type { OpenedFile } from "#workbench/app/store/index.ts";
+import type { ResumePoint } from "#workbench/app/files/reading/stored-recordings.ts";
+import { BatchWriter, type EntryBatch } from "#workbench/app/files/reading/batch.ts";
+import { namedBytes } from "#workbench/app/files/reading/blob-bytes.ts";
+import { EntryReader, type RecordingIndex } from "#workbench/app/files/reading/entry-reader.ts";
 import {
   type LogFilesReading,
   type LogsRead,
   type PlayableHistory,
   readLogFiles,
-} from "../../diagnosis/app/reading/read-log-files.ts";
-import type { SideRequest } from "../../diagnosis/app/reading/side-workers.ts";
+} from "#diagnosis/app/reading/read-log-files.ts";
+import type { SideRequest } from "#diagnosis/app/reading/side-workers.ts";
 
 /**
  * What the page asks the reader: first "open", then "batch" for a recording or "choose" for logs.

@@ -3,8 +3,8 @@ import {
   type RecordingOpener,
   type RecordingOpenerDeps,
   createRecordingOpener,
-} from "../../workbench/app/files/open/index.ts";
-import type { RunsReader } from "../../workbench/app/files/open/player.ts";
+} from "#workbench/app/files/open/index.ts";
+import type { RunsReader } from "#workbench/app/files/open/player.ts";
 import { openFiles } from "./open-files.ts";
 
 export function createOpener(
@@ -18,7 +18,7 @@ export function createOpener(
  * shows the test in the operator's view instead.
  */
 function loadRunsReader(): Promise<RunsReader | undefined> {
-  return import("../../classroom/app/own-raft/own-raft-runs.ts").then(
+  return import("#classroom/app/own-raft/own-raft-runs.ts").then(
     ({ createRunsReader }) => createRunsReader(),
     () => undefined,
   );

@@ -1,9 +1,9 @@
 /** Opens files of any kind: a recording plays, and logs become a history. */
-import { displayText } from "../../viewer/core/base/index.ts";
-import type { FileOpenerDeps } from "../../workbench/app/files/open/index.ts";
-import { startLoading } from "../../workbench/app/files/open/loading-progress.ts";
-import { playLogs } from "../../diagnosis/app/play-logs.ts";
-import type { OpenedFile } from "../../workbench/app/store/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { FileOpenerDeps } from "#workbench/app/files/open/index.ts";
+import { startLoading } from "#workbench/app/files/open/loading-progress.ts";
+import { playLogs } from "#diagnosis/app/play-logs.ts";
+import type { OpenedFile } from "#workbench/app/store/index.ts";
 import { readFiles } from "./read-files.ts";
 
 /** Opens the files as one source. If that fails, `AppState.errorMessage` says why. */

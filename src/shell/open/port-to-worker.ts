@@ -1,6 +1,6 @@
 /// <reference types="vite/client" />
 /** Starts the worker that reads files. */
-import { workerOpener } from "../../workbench/app/ui/open-worker.ts";
+import { workerOpener } from "#workbench/app/ui/open-worker.ts";
 import type { OpenReadingPort, ReadingEvent } from "./file-reader.ts";
 import { default as workerUrl } from "./reading-worker.ts?worker&url";
 

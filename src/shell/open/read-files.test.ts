@@ -1,13 +1,13 @@
 import { gzipSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
-import { LINE, createLineWriter, headerLine } from "../../workbench/core/stream/recording/index.ts";
-import { allEntries } from "../../../tests/support/app/all-entries.ts";
-import { instant } from "../../viewer/core/base/index.ts";
-import { EntryReader } from "../../workbench/app/files/reading/entry-reader.ts";
+import { LINE, createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
+import { allEntries } from "#tests/support/app/all-entries.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EntryReader } from "#workbench/app/files/reading/entry-reader.ts";
 import { readFiles } from "./read-files.ts";
 import { type OpenReadingPort, type ReadingEvent, openHere } from "./file-reader.ts";
-import { StoredRecording } from "../../workbench/app/files/reading/stored-recordings.ts";
+import { StoredRecording } from "#workbench/app/files/reading/stored-recordings.ts";
 
 /** The worker's work in this thread; its answers are copied, as between threads. */
 const besideUs: OpenReadingPort = (onEvent, onFailure) =>

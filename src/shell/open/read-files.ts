@@ -1,10 +1,10 @@
 /** Reads files in a worker, or in the page itself if no worker starts. */
-import { BatchedEntries } from "../../workbench/app/files/reading/batched-entries.ts";
-import type { OpenLogs } from "../../diagnosis/app/play-logs.ts";
-import type { OpenedFile } from "../../workbench/app/store/index.ts";
-import type { LoadingTask } from "../../workbench/app/files/open/loading-progress.ts";
-import { StoredRecording } from "../../workbench/app/files/reading/stored-recordings.ts";
-import type { EntrySource } from "../../workbench/app/files/reading/entry-reader.ts";
+import { BatchedEntries } from "#workbench/app/files/reading/batched-entries.ts";
+import type { OpenLogs } from "#diagnosis/app/play-logs.ts";
+import type { OpenedFile } from "#workbench/app/store/index.ts";
+import type { LoadingTask } from "#workbench/app/files/open/loading-progress.ts";
+import { StoredRecording } from "#workbench/app/files/reading/stored-recordings.ts";
+import type { EntrySource } from "#workbench/app/files/reading/entry-reader.ts";
 import type {
   FilesRefused,
   OpenReadingPort,

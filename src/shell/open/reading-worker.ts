@@ -2,11 +2,7 @@
  * The script of the worker that reads files. The side workers that it starts run this script too.
  */
 import { FilesReader, type ReadingRequest } from "./file-reader.ts";
-import {
-  type SideRequest,
-  readAside,
-  sideWorkers,
-} from "../../diagnosis/app/reading/side-workers.ts";
+import { type SideRequest, readAside, sideWorkers } from "#diagnosis/app/reading/side-workers.ts";
 
 const reader = new FilesReader((event) => {
   const transfer = event.type === "batch" ? [event.at.buffer, event.text.buffer] : [];

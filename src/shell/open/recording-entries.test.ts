@@ -2,18 +2,18 @@
 import { gzipSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fileOf } from "../../../tests/support/core/index.ts";
-import { openPlainRecording } from "../../workbench/core/inputs/index.ts";
-import { allEntries } from "../../../tests/support/app/all-entries.ts";
-import { instant } from "../../viewer/core/base/index.ts";
+import { fileOf } from "#tests/support/core/index.ts";
+import { openPlainRecording } from "#workbench/core/inputs/index.ts";
+import { allEntries } from "#tests/support/app/all-entries.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   createLineWriter,
   headerLine,
   readRecording,
-} from "../../workbench/core/stream/recording/index.ts";
-import { EntryReader } from "../../workbench/app/files/reading/entry-reader.ts";
+} from "#workbench/core/stream/recording/index.ts";
+import { EntryReader } from "#workbench/app/files/reading/entry-reader.ts";
 import { readFiles } from "./read-files.ts";
-import type { StoredRecording } from "../../workbench/app/files/reading/stored-recordings.ts";
+import type { StoredRecording } from "#workbench/app/files/reading/stored-recordings.ts";
 
 /** A reader of the bytes in parts of that length. With an `error`, they end with it. */
 function readerOf(bytes: Uint8Array, length: number, error?: Error): EntryReader {

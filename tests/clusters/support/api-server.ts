@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { type ServerResponse, createServer } from "node:http";
 import { join } from "node:path";
 import { onTestFinished, vi } from "vitest";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { freePorts } from "./free-ports.ts";
 import { freeFolder } from "./servers.ts";
 

@@ -1,6 +1,6 @@
 /** Measures what a bridge costs real servers: bytes, and a share of a processor. */
 import { expect } from "vitest";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { sleep, processorTime } from "./servers.ts";
 import type { SocketMeter } from "./sockets.ts";
 

@@ -1,10 +1,10 @@
 /** Acts on the cluster of `demo --etcd` from outside, as a user with a shell would. */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { encodeMessage } from "../../../server/diagnosis/bridge/etcd/etcd-messages.ts";
+import { encodeMessage } from "#server/diagnosis/bridge/etcd/etcd-messages.ts";
 import { callEtcd } from "../../support/bridge/call-etcd.ts";
-import type { EtcdCluster } from "../../../server/real-etcd/etcd-cluster.ts";
-import type { Member } from "../../../server/real-etcd/member.ts";
+import type { EtcdCluster } from "#server/real-etcd/etcd-cluster.ts";
+import type { Member } from "#server/real-etcd/member.ts";
 
 export async function etcdctl(
   { place }: Member,

@@ -1,7 +1,7 @@
 /** Compares a picture with etcd's own logs: roles over time, terms, leaders and votes. */
 import { Worker } from "node:worker_threads";
 import { expect, onTestFinished } from "vitest";
-import { isLeading } from "../../../src/viewer/core/cluster/index.ts";
+import { isLeading } from "#viewer/core/cluster/index.ts";
 import type { EtcdCluster, EtcdNode } from "./etcd.ts";
 import type { LoggedVote, Became, RaftLog } from "./etcd-log.ts";
 import { NOTICED_MS, type Picture, WITHIN_MS, expectSeenWithin, firstWhere } from "./picture.ts";

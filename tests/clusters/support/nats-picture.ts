@@ -1,6 +1,6 @@
 /** What a picture of a NATS group shows: who leads, follows, or is lost. */
-import { peerOf } from "../../../server/diagnosis/bridge/nats/nats-responses.ts";
-import { type Cluster, isLeading, isUnreachable } from "../../../src/viewer/core/cluster/index.ts";
+import { peerOf } from "#server/diagnosis/bridge/nats/nats-responses.ts";
+import { type Cluster, isLeading, isUnreachable } from "#viewer/core/cluster/index.ts";
 import type { NatsNode } from "./nats.ts";
 import type { Picture } from "./picture.ts";
 import { eventually } from "./servers.ts";

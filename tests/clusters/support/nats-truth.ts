@@ -1,7 +1,7 @@
 /** Compares a picture of NATS with the servers' own logs: who leads, and for how long. */
 import { expect } from "vitest";
-import { peerOf } from "../../../server/diagnosis/bridge/nats/nats-responses.ts";
-import { isLeading } from "../../../src/viewer/core/cluster/index.ts";
+import { peerOf } from "#server/diagnosis/bridge/nats/nats-responses.ts";
+import { isLeading } from "#viewer/core/cluster/index.ts";
 import type { LeaderView } from "./nats-log.ts";
 import type { NatsCluster, NatsNode } from "./nats.ts";
 import { NOTICED_MS, type Picture, WITHIN_MS, expectSeenWithin, firstWhere } from "./picture.ts";

@@ -1,18 +1,14 @@
 /** Watches a bridge over a socket, and records what a viewer knows at each time. */
 import { expect, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
   EMPTY_CLUSTER,
   reduce,
-} from "../../../src/viewer/core/cluster/index.ts";
-import {
-  type EventMessage,
-  type Message,
-  decode,
-} from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type EventMessage, type Message, decode } from "#viewer/core/protocol/index.ts";
 import { folderOf } from "../../support/server/temporary.ts";
 import { addressIn, startCommand } from "../../support/server/run-command.ts";
 import { TIMEOUT_MS } from "./servers.ts";

@@ -1,10 +1,5 @@
 /** What a picture of a RabbitMQ queue shows: who leads, and who takes part. */
-import {
-  type Cluster,
-  isIsolated,
-  isLeading,
-  isTakingPart,
-} from "../../../src/viewer/core/cluster/index.ts";
+import { type Cluster, isIsolated, isLeading, isTakingPart } from "#viewer/core/cluster/index.ts";
 import { type Picture, firstWhere } from "./picture.ts";
 import type { RabbitCluster } from "./rabbitmq.ts";
 import type { RabbitNode } from "./rabbitmq-node.ts";

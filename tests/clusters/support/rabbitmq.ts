@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { type BecameLeader, readNewLeaders } from "./rabbitmq-log.ts";
 import { type RabbitNode, SCRIPTS, commonEnvironment, launch, plan } from "./rabbitmq-node.ts";
 import { freePorts } from "./free-ports.ts";

@@ -1,6 +1,6 @@
 /** One trial for each rule about missing and foreign lines, since CI's share has few of them. */
 import { expect, test } from "vitest";
-import { history } from "../../../server/commands/history.ts";
+import { history } from "#server/commands/history.ts";
 import { timelineCuts } from "../corpus.ts";
 import { nameOfTrial, runTrial } from "./trial.ts";
 

@@ -1,5 +1,5 @@
-import type { EntrySource } from "../../../src/workbench/app/files/reading/entry-reader.ts";
-import type { RecordingEntry } from "../../../src/workbench/core/stream/recording/index.ts";
+import type { EntrySource } from "#workbench/app/files/reading/entry-reader.ts";
+import type { RecordingEntry } from "#workbench/core/stream/recording/index.ts";
 
 /** Reads a recording's entries to the end. */
 export async function allEntries(entries: EntrySource): Promise<readonly RecordingEntry[]> {

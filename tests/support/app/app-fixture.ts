@@ -1,7 +1,7 @@
 /** For tests: runs the whole app without a browser, as an opened page does. */
-import { encode } from "../../../src/viewer/core/protocol/index.ts";
-import { type AppDeps, createApp } from "../../../src/shell/create-app.ts";
-import { createPreferences } from "../../../src/workbench/app/browser/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { type AppDeps, createApp } from "#shell/create-app.ts";
+import { createPreferences } from "#workbench/app/browser/index.ts";
 import { FakeEnvironment } from "./fake-environment.ts";
 
 export const SERVED_URL = "ws://127.0.0.1:10100/";

@@ -1,11 +1,8 @@
 /** For tests: the whole app watches the cluster of `npm start`, in virtual time. */
-import { demoSetup, worldWithLeader } from "../../../server/classroom/simulation/cluster-setup.ts";
-import {
-  demoReporting,
-  demoSchedule,
-} from "../../../server/classroom/simulation/simulated-demo.ts";
-import { runInRealTime } from "../../../server/classroom/simulation/real-time-pace.ts";
-import { createSimulationMessages } from "../../../server/classroom/simulation/simulation-exporter.ts";
+import { demoSetup, worldWithLeader } from "#server/classroom/simulation/cluster-setup.ts";
+import { demoReporting, demoSchedule } from "#server/classroom/simulation/simulated-demo.ts";
+import { runInRealTime } from "#server/classroom/simulation/real-time-pace.ts";
+import { createSimulationMessages } from "#server/classroom/simulation/simulation-exporter.ts";
 import { startApp } from "./app-fixture.ts";
 
 export function watchDemo(nodes: number, seed: number, speed = 1) {

@@ -1,14 +1,14 @@
 /** For tests: a page with its graph, whose frames the test draws. */
 import { stageSession } from "./staged-page.ts";
-import { createViewport } from "../../../src/viewer/app/graph/viewport.ts";
-import { lineWithCause } from "../../../src/workbench/app/incidents/alarms/use-explained-line.ts";
-import { chooseLine } from "../../../src/workbench/app/incidents/alarms/use-drawn-line.ts";
-import { drawnState } from "../../../src/workbench/app/store/drawing.ts";
-import type { AppState, AppStore } from "../../../src/workbench/app/store/index.ts";
-import { SentenceTeller } from "../../../src/workbench/app/summary/sentence-teller.ts";
-import { wordsOf } from "../../../src/workbench/app/summary/wordings.ts";
-import { connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
-import { createLayout } from "../../../src/viewer/core/picture/layout/index.ts";
+import { createViewport } from "#viewer/app/graph/viewport.ts";
+import { lineWithCause } from "#workbench/app/incidents/alarms/use-explained-line.ts";
+import { chooseLine } from "#workbench/app/incidents/alarms/use-drawn-line.ts";
+import { drawnState } from "#workbench/app/store/drawing.ts";
+import type { AppState, AppStore } from "#workbench/app/store/index.ts";
+import { SentenceTeller } from "#workbench/app/summary/sentence-teller.ts";
+import { wordsOf } from "#workbench/app/summary/wordings.ts";
+import { connectionOf } from "#workbench/app/ui/status/index.ts";
+import { createLayout } from "#viewer/core/picture/layout/index.ts";
 
 const SURROUNDINGS = {
   size: { width: 900, height: 560 },

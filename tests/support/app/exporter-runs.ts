@@ -3,12 +3,12 @@ import {
   cardSentence,
   cardSteps,
   incidentCards,
-} from "../../../src/workbench/app/incidents/cards/incident-cards.ts";
-import { connectionOf } from "../../../src/workbench/app/ui/status/connection.ts";
-import type { Session } from "../../../src/workbench/app/store/index.ts";
-import { buildStatusLine } from "../../../src/workbench/app/ui/status/status-line.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { replayOf, sessionElections } from "../../../src/workbench/app/slow-motion/index.ts";
+} from "#workbench/app/incidents/cards/incident-cards.ts";
+import { connectionOf } from "#workbench/app/ui/status/connection.ts";
+import type { Session } from "#workbench/app/store/index.ts";
+import { buildStatusLine } from "#workbench/app/ui/status/status-line.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { replayOf, sessionElections } from "#workbench/app/slow-motion/index.ts";
 import { fakePage } from "./fake-session.ts";
 import { readRun } from "../server/exporter-runs.ts";
 

@@ -2,7 +2,7 @@
  * For tests: a canvas without a browser. Pixels put on it can be read back; shapes drawn on it
  * become a blot whose colour depends on the styles that were set.
  */
-import { hashOf } from "../../../src/viewer/core/base/index.ts";
+import { hashOf } from "#viewer/core/base/index.ts";
 
 export class FakeImageData {
   readonly data: Uint8ClampedArray;

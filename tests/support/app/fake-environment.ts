@@ -1,15 +1,15 @@
 /** For tests: a browser whose clock, chance, network and user the test controls. */
-import { DELAY_TICK_MS, OwnDelay } from "../../../src/viewer/core/base/index.ts";
-import type { ExporterLink } from "../../../src/viewer/core/relay/index.ts";
-import type { PageLocation } from "../../../src/viewer/app/socket/address-space.ts";
+import { DELAY_TICK_MS, OwnDelay } from "#viewer/core/base/index.ts";
+import type { ExporterLink } from "#viewer/core/relay/index.ts";
+import type { PageLocation } from "#viewer/app/socket/address-space.ts";
 import {
   type BrowserEnvironment,
   type LocalNetworkPermission,
   type SocketHandlers,
   type TimeSpan,
   binaryFrameError,
-} from "../../../src/viewer/app/socket/environment.ts";
-import type { Close } from "../../../src/viewer/app/socket/index.ts";
+} from "#viewer/app/socket/environment.ts";
+import type { Close } from "#viewer/app/socket/index.ts";
 
 export class FakeSocket {
   state: "connecting" | "open" | "closed" = "connecting";

@@ -1,11 +1,7 @@
 /** For tests: runs jobs without a worker. Their events arrive later, one by one. */
-import type { BrowserEnvironment } from "../../../src/viewer/app/socket/index.ts";
-import type {
-  Job,
-  JobEventOf,
-  OpenJob,
-} from "../../../src/classroom/app/simulation/engine-protocol.ts";
-import { runJob } from "../../../src/classroom/app/simulation/engine/jobs.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
+import type { Job, JobEventOf, OpenJob } from "#classroom/app/simulation/engine-protocol.ts";
+import { runJob } from "#classroom/app/simulation/engine/jobs.ts";
 
 export function fakeJob(timer: BrowserEnvironment["timer"]): OpenJob {
   return <J extends Job>(job: J, onEvent: (event: JobEventOf<J>) => void) => {

@@ -1,5 +1,5 @@
 /** For tests: a file in memory that knows what would survive a crash. */
-import type { RecordingOutput } from "../../../src/workbench/app/capture/file-output.ts";
+import type { RecordingOutput } from "#workbench/app/capture/file-output.ts";
 
 export class FakeOutput implements RecordingOutput {
   readonly name = "fake.ndjson";

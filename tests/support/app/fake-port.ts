@@ -1,10 +1,7 @@
 /** For tests: runs the engine without a worker. Its responses also arrive later. */
-import type { BrowserEnvironment } from "../../../src/viewer/app/socket/index.ts";
-import { Engine } from "../../../src/classroom/app/simulation/engine/engine.ts";
-import type {
-  NumberedRequest,
-  OpenPort,
-} from "../../../src/classroom/app/simulation/engine-protocol.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
+import { Engine } from "#classroom/app/simulation/engine/engine.ts";
+import type { NumberedRequest, OpenPort } from "#classroom/app/simulation/engine-protocol.ts";
 
 export function fakePort(timer: BrowserEnvironment["timer"]): OpenPort {
   return ({ onResponse }) => {

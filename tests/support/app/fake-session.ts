@@ -1,16 +1,16 @@
 /** For tests: a session whose clock the test controls. */
-import { type Instant, instant } from "../../../src/viewer/core/base/index.ts";
-import { Journal } from "../../../src/workbench/core/stream/journal/index.ts";
-import { StreamState } from "../../../src/workbench/core/stream/stream-state/index.ts";
-import { type EventLog, createEventLog } from "../../../src/viewer/core/event-log/index.ts";
-import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { Journal } from "#workbench/core/stream/journal/index.ts";
+import { StreamState } from "#workbench/core/stream/stream-state/index.ts";
+import { type EventLog, createEventLog } from "#viewer/core/event-log/index.ts";
+import { Inbox } from "#workbench/app/store/inbox.ts";
 import {
   Attachments,
   type Session,
   type SourceName,
   createAppStore,
-} from "../../../src/workbench/app/store/index.ts";
-import type { SourceClock } from "../../../src/workbench/app/store/source-clock.ts";
+} from "#workbench/app/store/index.ts";
+import type { SourceClock } from "#workbench/app/store/source-clock.ts";
 
 export const LIVE: SourceName = { type: "live", url: "ws://host:10100/" };
 

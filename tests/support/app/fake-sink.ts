@@ -1,7 +1,7 @@
 /** For tests: a sink that records what it receives. */
-import type { Frame, DecodeError } from "../../../src/viewer/core/protocol/index.ts";
-import type { Sink } from "../../../src/workbench/app/sources/source.ts";
-import type { SourceStatus } from "../../../src/viewer/app/socket/index.ts";
+import type { Frame, DecodeError } from "#viewer/core/protocol/index.ts";
+import type { Sink } from "#workbench/app/sources/source.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 
 export interface FakeSink extends Sink {
   readonly frames: Frame[];

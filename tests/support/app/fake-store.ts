@@ -1,7 +1,7 @@
 /** The app's store with `setState`, so that a test can put it into any state. */
 import { createStore } from "zustand/vanilla";
-import { type AppState, combineSlices } from "../../../src/workbench/app/store/app-store.ts";
-import { Attachments } from "../../../src/workbench/app/store/index.ts";
+import { type AppState, combineSlices } from "#workbench/app/store/app-store.ts";
+import { Attachments } from "#workbench/app/store/index.ts";
 
 export function createFakeStore(first: Partial<AppState> = {}) {
   const store = createStore(combineSlices());

@@ -1,18 +1,12 @@
 /** For tests: everything that a viewer sees of a session at an instant, as comparable data. */
-import { type Instant, memoizeWeak } from "../../../src/viewer/core/base/index.ts";
-import {
-  incidentFigures,
-  plotDataOf,
-} from "../../../src/workbench/core/history/tell/figures/index.ts";
-import { createLayout } from "../../../src/viewer/core/picture/layout/index.ts";
-import {
-  INITIAL_CAMERA,
-  createSceneComposer,
-} from "../../../src/viewer/core/picture/scene/index.ts";
-import type { EventLog } from "../../../src/viewer/core/event-log/index.ts";
-import type { AppStore } from "../../../src/workbench/app/store/index.ts";
-import { EventLogHistory } from "../../../src/workbench/core/history/intake/index.ts";
-import { connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
+import { type Instant, memoizeWeak } from "#viewer/core/base/index.ts";
+import { incidentFigures, plotDataOf } from "#workbench/core/history/tell/figures/index.ts";
+import { createLayout } from "#viewer/core/picture/layout/index.ts";
+import { INITIAL_CAMERA, createSceneComposer } from "#viewer/core/picture/scene/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import type { AppStore } from "#workbench/app/store/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import { connectionOf } from "#workbench/app/ui/status/index.ts";
 
 /** Summarises the picture; one composer for all calls, as in the page, must not change it. */
 export function createPictureSummary(eventLog: EventLog) {

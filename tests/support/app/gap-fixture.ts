@@ -1,11 +1,11 @@
 /** For tests: plays a recording into a page that loses its connection for a while. */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import type { Session } from "../../../src/workbench/app/store/index.ts";
-import { START, instant } from "../../../src/viewer/core/base/index.ts";
-import { ExporterStream } from "../../../src/workbench/core/stream/merge/exporter-stream.ts";
-import { decode, encode } from "../../../src/viewer/core/protocol/index.ts";
-import { readRecording } from "../../../src/workbench/core/stream/recording/index.ts";
+import type { Session } from "#workbench/app/store/index.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { ExporterStream } from "#workbench/core/stream/merge/exporter-stream.ts";
+import { decode, encode } from "#viewer/core/protocol/index.ts";
+import { readRecording } from "#workbench/core/stream/recording/index.ts";
 import { LIVE, fakePage } from "./fake-session.ts";
 
 /** Besides the recording's own gaps, the page is reloaded for a second at each of `reloads`. */

@@ -1,10 +1,10 @@
 /** For tests: a session's replays, and their steps as links number them. */
-import { numberedIn } from "../../../src/workbench/app/slow-motion/step-links.ts";
-import { writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
-import type { Session } from "../../../src/workbench/app/store/index.ts";
-import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
-import type { ReplayStep } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
-import type { EntryId } from "../../../src/workbench/core/stream/replicated-log/index.ts";
+import { numberedIn } from "#workbench/app/slow-motion/step-links.ts";
+import { writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import type { Session } from "#workbench/app/store/index.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 import { replaysIn } from "./exporter-runs.ts";
 
 interface LinkedReplay {

@@ -1,8 +1,8 @@
 /** For tests: a live source in a fake browser. */
-import { backoffDelay } from "../../../src/viewer/core/base/index.ts";
+import { backoffDelay } from "#viewer/core/base/index.ts";
 import { FakeEnvironment } from "./fake-environment.ts";
 import { type FakeSink, createFakeSink } from "./fake-sink.ts";
-import { liveSource } from "../../../src/viewer/app/socket/live.ts";
+import { liveSource } from "#viewer/app/socket/live.ts";
 
 export const LOOPBACK = "ws://127.0.0.1:10100/";
 export const REMOTE = "ws://raft.example:10100/";

@@ -1,9 +1,9 @@
 /** Opened logs, for tests. */
-import { withViewerParts } from "../../../src/diagnosis/app/viewer-parts.ts";
-import { reportOfLogs, answerOf } from "../../../src/diagnosis/core/answer/index.ts";
-import { LogReader, historyOf } from "../../../src/diagnosis/core/logs/index.ts";
-import type { HistoryChoice, OpenedLogs } from "../../../src/diagnosis/app/opened-logs.ts";
-import { readerOf } from "../../../src/diagnosis/app/line-file.ts";
+import { withViewerParts } from "#diagnosis/app/viewer-parts.ts";
+import { reportOfLogs, answerOf } from "#diagnosis/core/answer/index.ts";
+import { LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
+import type { HistoryChoice, OpenedLogs } from "#diagnosis/app/opened-logs.ts";
+import { readerOf } from "#diagnosis/app/line-file.ts";
 
 /** `files`: their texts, by their names. */
 export function openTexts(

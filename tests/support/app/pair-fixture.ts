@@ -1,12 +1,9 @@
 /** For tests: opens recordings with a few roles as the page does, under a fake clock. */
-import { createOpener } from "../../../src/shell/open/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import {
-  createLineWriter,
-  headerLine,
-} from "../../../src/workbench/core/stream/recording/index.ts";
-import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
-import { StoredRecording } from "../../../src/workbench/app/files/open/index.ts";
+import { createOpener } from "#shell/open/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { StoredRecording } from "#workbench/app/files/open/index.ts";
 import { FakeEnvironment } from "./fake-environment.ts";
 import {
   type Actions,
@@ -16,9 +13,9 @@ import {
   type AppStore,
   createAppStore,
   Attachments,
-} from "../../../src/workbench/app/store/index.ts";
-import { RecordingPair } from "../../../src/workbench/app/compare/side-by-side/pair.ts";
-import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
+} from "#workbench/app/store/index.ts";
+import { RecordingPair } from "#workbench/app/compare/side-by-side/pair.ts";
+import { Inbox } from "#workbench/app/store/inbox.ts";
 
 export const NOON = 1_764_072_000_000;
 

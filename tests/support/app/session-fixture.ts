@@ -1,14 +1,14 @@
 /** For tests: a live session into which the test feeds frames. */
-import { type Instant, instant } from "../../../src/viewer/core/base/index.ts";
-import { type EventLog, createEventLog } from "../../../src/viewer/core/event-log/index.ts";
-import type { SourceStatus } from "../../../src/viewer/app/socket/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type EventLog, createEventLog } from "#viewer/core/event-log/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import {
   type Session,
   type AppStore,
   createAppStore,
   Attachments,
-} from "../../../src/workbench/app/store/index.ts";
-import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
+} from "#workbench/app/store/index.ts";
+import { Inbox } from "#workbench/app/store/inbox.ts";
 
 export interface ReceivedText {
   readonly at: number;

@@ -1,14 +1,11 @@
 /** An open simulation for tests, with its clock, messages and views. */
-import { setupOf } from "../../../src/classroom/core/simulation/index.ts";
+import { setupOf } from "#classroom/core/simulation/index.ts";
 import { FakeEnvironment } from "./fake-environment.ts";
 import { createFakeSink } from "./fake-sink.ts";
-import type { SimulationView } from "../../../src/classroom/app/simulation-view.ts";
+import type { SimulationView } from "#classroom/app/simulation-view.ts";
 import { fakeJob } from "./fake-job.ts";
 import { fakePort } from "./fake-port.ts";
-import {
-  createSimulation,
-  newCluster,
-} from "../../../src/classroom/app/simulation/simulation-source.ts";
+import { createSimulation, newCluster } from "#classroom/app/simulation/simulation-source.ts";
 
 export const SETUP = setupOf({ pace: "classroom", seed: 7 });
 

@@ -1,8 +1,8 @@
 /** For tests: what each source promises. A new source is finished when it passes all of these. */
-import { assert } from "../../../src/viewer/core/base/index.ts";
+import { assert } from "#viewer/core/base/index.ts";
 import { type FakeEnvironment } from "./fake-environment.ts";
 import { createFakeSink } from "./fake-sink.ts";
-import type { Source } from "../../../src/workbench/app/sources/source.ts";
+import type { Source } from "#workbench/app/sources/source.ts";
 
 /** A source in a fake browser. */
 export interface SourceFixture {

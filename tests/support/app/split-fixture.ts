@@ -1,6 +1,6 @@
 /** For tests: a page that watches a cluster which may split. Nodes are given by their numbers. */
-import { partitionInView } from "../../../src/workbench/app/store/partition-in-view.ts";
-import { encode } from "../../../src/viewer/core/protocol/index.ts";
+import { partitionInView } from "#workbench/app/store/partition-in-view.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import {
   type Action,
   ClusterReporter,
@@ -10,8 +10,8 @@ import {
   createWorld,
   milliseconds,
   setupOf,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { fakePage } from "./fake-session.ts";
 
 function watchingPage() {

@@ -1,7 +1,7 @@
 /** For tests: composes the graph's frames from a store's state, as the page does without a canvas. */
-import { SessionPicture } from "../../../src/workbench/app/graph/session-picture.ts";
-import * as graph from "../../../src/viewer/app/graph/staged-session.ts";
-import type { AppState, Session } from "../../../src/workbench/app/store/index.ts";
+import { SessionPicture } from "#workbench/app/graph/session-picture.ts";
+import * as graph from "#viewer/app/graph/staged-session.ts";
+import type { AppState, Session } from "#workbench/app/store/index.ts";
 
 type View = Parameters<typeof graph.stageSession>[1];
 type Surroundings = Parameters<graph.StagedSession["compose"]>[1] & { isHidden?: boolean };

@@ -1,5 +1,5 @@
 /** For tests: a live page that watches the members a, b and c, and the frames that change them. */
-import { encode } from "../../../src/viewer/core/protocol/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { LIVE, fakePage } from "./fake-session.ts";
 
 /** A page whose first frame, at 0, says that a leads term 1. `leaderState` is a's state in it. */

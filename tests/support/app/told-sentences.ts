@@ -1,11 +1,11 @@
 /** For tests: the sentences that a page shows above the picture, one after the other. */
-import { lineWithCause } from "../../../src/workbench/app/incidents/alarms/use-explained-line.ts";
-import { votesInView } from "../../../src/workbench/app/store/votes-in-view.ts";
-import { SentenceTeller } from "../../../src/workbench/app/summary/sentence-teller.ts";
-import { listWordings, wordsOf } from "../../../src/workbench/app/summary/wordings.ts";
-import { writtenNames } from "../../../src/workbench/app/ui/controls/index.ts";
-import { connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { lineWithCause } from "#workbench/app/incidents/alarms/use-explained-line.ts";
+import { votesInView } from "#workbench/app/store/votes-in-view.ts";
+import { SentenceTeller } from "#workbench/app/summary/sentence-teller.ts";
+import { listWordings, wordsOf } from "#workbench/app/summary/wordings.ts";
+import { writtenNames } from "#workbench/app/ui/controls/index.ts";
+import { connectionOf } from "#workbench/app/ui/status/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { readRun } from "../server/exporter-runs.ts";
 import { fakePage } from "./fake-session.ts";
 

@@ -1,5 +1,5 @@
 /** For tests: a small cluster whose messages the test sends, and whose frames it draws. */
-import { statusOf } from "../../../src/viewer/core/cluster/index.ts";
+import { statusOf } from "#viewer/core/cluster/index.ts";
 import { drawnPage } from "./drawn-page.ts";
 import { fakePage } from "./fake-session.ts";
 

@@ -1,10 +1,10 @@
 /** For tests: the whole app watches an exporter without extensions, in virtual time. */
-import { incidentCards } from "../../../src/workbench/app/incidents/cards/incident-cards.ts";
-import { lineWithCause } from "../../../src/workbench/app/incidents/alarms/use-explained-line.ts";
-import { SentenceTeller } from "../../../src/workbench/app/summary/sentence-teller.ts";
-import { wordsOf } from "../../../src/workbench/app/summary/wordings.ts";
-import { connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { incidentCards } from "#workbench/app/incidents/cards/incident-cards.ts";
+import { lineWithCause } from "#workbench/app/incidents/alarms/use-explained-line.ts";
+import { SentenceTeller } from "#workbench/app/summary/sentence-teller.ts";
+import { wordsOf } from "#workbench/app/summary/wordings.ts";
+import { connectionOf } from "#workbench/app/ui/status/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { startApp } from "./app-fixture.ts";
 
 export interface ExporterHabits {

@@ -1,10 +1,10 @@
 /** Feeds messages to the page's inbox, and offers the replicated log that follows from them. */
-import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
-import { createAppStore } from "../../../src/workbench/app/store/index.ts";
-import { START, instant } from "../../../src/viewer/core/base/index.ts";
-import { JournalLogHistory } from "../../../src/workbench/core/history/detect/replicated-log/index.ts";
-import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
-import { type Message, encode } from "../../../src/viewer/core/protocol/index.ts";
+import { Inbox } from "#workbench/app/store/inbox.ts";
+import { createAppStore } from "#workbench/app/store/index.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { JournalLogHistory } from "#workbench/core/history/detect/replicated-log/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 
 export function watchLog() {
   const eventLog = createEventLog();

@@ -1,5 +1,5 @@
 /** Calls a real etcd over gRPC, since the demo's members have no JSON gateway. */
-import { createGrpcClient } from "../../../server/diagnosis/bridge/client/grpc-client.ts";
+import { createGrpcClient } from "#server/diagnosis/bridge/client/grpc-client.ts";
 
 /** `method` is such as `KV/Put`. Resolves with whether etcd has confirmed the call. */
 export async function callEtcd(

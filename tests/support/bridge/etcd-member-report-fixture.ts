@@ -1,17 +1,14 @@
 /** For tests: reports of etcd members, and the states that the bridge makes of them. */
-import { definedFields } from "../../../src/viewer/core/base/schemas.ts";
-import { nodeOf } from "../../../server/diagnosis/bridge/bridge-messages.ts";
-import type { LastReplies } from "../../../server/diagnosis/bridge/etcd/last-replies.ts";
-import { memberFactsOf } from "../../../server/diagnosis/bridge/etcd/member-facts.ts";
-import type {
-  MemberReport,
-  MetricsReading,
-} from "../../../server/diagnosis/bridge/etcd/member-report.ts";
-import type { EtcdMemberStatus } from "../../../server/diagnosis/bridge/etcd/member-status.ts";
+import { definedFields } from "#viewer/core/base/schemas.ts";
+import { nodeOf } from "#server/diagnosis/bridge/bridge-messages.ts";
+import type { LastReplies } from "#server/diagnosis/bridge/etcd/last-replies.ts";
+import { memberFactsOf } from "#server/diagnosis/bridge/etcd/member-facts.ts";
+import type { MemberReport, MetricsReading } from "#server/diagnosis/bridge/etcd/member-report.ts";
+import type { EtcdMemberStatus } from "#server/diagnosis/bridge/etcd/member-status.ts";
 import {
   CONNECTION_REFUSED,
   type RequestFailure,
-} from "../../../server/diagnosis/bridge/client/failure.ts";
+} from "#server/diagnosis/bridge/client/failure.ts";
 
 export const NOW = 10_000;
 

@@ -1,12 +1,9 @@
 /** Fake members of an etcd cluster for tests, over real sockets, which can be made to fail. */
-import { isObject } from "../../../src/viewer/core/base/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
 import { type FakeGrpc, type FakeGrpcCall, type FakeGrpcReply, fakeGrpc } from "./fake-grpc.ts";
 import { type FakeServer, fakeServer } from "./fake-server.ts";
-import { TEXT, validate } from "../../../src/viewer/core/base/schemas.ts";
-import {
-  decodeMessage,
-  encodeMessage,
-} from "../../../server/diagnosis/bridge/etcd/etcd-messages.ts";
+import { TEXT, validate } from "#viewer/core/base/schemas.ts";
+import { decodeMessage, encodeMessage } from "#server/diagnosis/bridge/etcd/etcd-messages.ts";
 
 /** The gateway's paths: tests set an answer for each, which is also sent over gRPC. */
 export const MEMBER_LIST = "/v3/cluster/member/list";

@@ -1,6 +1,6 @@
 /** Fake NATS servers for tests: all responses follow from one description of the group. */
 import { type FakeServer, fakeServer } from "./fake-server.ts";
-import { peerOf } from "../../../server/diagnosis/bridge/nats/nats-responses.ts";
+import { peerOf } from "#server/diagnosis/bridge/nats/nats-responses.ts";
 
 export interface FakeNats extends FakeServer {
   readonly name: string;

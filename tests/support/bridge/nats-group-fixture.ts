@@ -1,11 +1,11 @@
 /** For tests: three fake NATS servers, and a bridge that watches them. */
 import { onTestFinished } from "vitest";
-import type { Bridge } from "../../../server/diagnosis/bridge/bridge.ts";
-import { nodeOf } from "../../../server/diagnosis/bridge/bridge-messages.ts";
-import type { ClusterFacts, MemberFacts } from "../../../server/diagnosis/bridge/cluster-facts.ts";
+import type { Bridge } from "#server/diagnosis/bridge/bridge.ts";
+import { nodeOf } from "#server/diagnosis/bridge/bridge-messages.ts";
+import type { ClusterFacts, MemberFacts } from "#server/diagnosis/bridge/cluster-facts.ts";
 import { type FakeNats, fakeNats, answerAs } from "./fake-nats.ts";
-import { type NatsFlags, openNats } from "../../../server/diagnosis/bridge/nats/open-nats.ts";
-import { systemClock } from "../../../server/shared/clock.ts";
+import { type NatsFlags, openNats } from "#server/diagnosis/bridge/nats/open-nats.ts";
+import { systemClock } from "#server/shared/clock.ts";
 
 export const NAMES = ["n1", "n2", "n3"];
 

@@ -1,14 +1,14 @@
 /** For tests: the cluster that a new viewer of a bridge sees. */
-import { stateMessageOf } from "../../../server/diagnosis/bridge/bridge-messages.ts";
-import type { ClusterFacts } from "../../../server/diagnosis/bridge/cluster-facts.ts";
-import { START } from "../../../src/viewer/core/base/index.ts";
+import { stateMessageOf } from "#server/diagnosis/bridge/bridge-messages.ts";
+import type { ClusterFacts } from "#server/diagnosis/bridge/cluster-facts.ts";
+import { START } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
-} from "../../../src/viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 
 export function clusterOf(facts: ClusterFacts): Cluster {
   const draft = openDraft(EMPTY_CLUSTER);

@@ -1,9 +1,6 @@
 /** A cluster that tests feed with messages, and its alarms. */
-import { duration, instant } from "../../../src/viewer/core/base/index.ts";
-import {
-  AlarmTracker,
-  type AlarmInput,
-} from "../../../src/workbench/core/history/tell/alarms/index.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import { AlarmTracker, type AlarmInput } from "#workbench/core/history/tell/alarms/index.ts";
 import { createClusterFixture } from "./cluster-fixture.ts";
 
 export const LEADERLESS_MS = 5_000;

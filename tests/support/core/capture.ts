@@ -1,6 +1,6 @@
 /** The capture of a real pfsd cluster: five nodes, three crashed leaders. */
 import { readFileSync } from "node:fs";
-import type { Frame } from "../../../src/viewer/core/protocol/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
 import { parseRecording } from "./parse-recording.ts";
 
 const FILE = new URL("../../../public/recordings/five-nodes-three-crashes.ndjson", import.meta.url);

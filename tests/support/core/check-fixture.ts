@@ -1,13 +1,13 @@
 /** For tests: checks a stream of frames that come at given instants. */
-import { RecordingCheck } from "../../../server/commands/check.ts";
-import { type Result, fail, instant, ok } from "../../../src/viewer/core/base/index.ts";
-import type { CheckReport } from "../../../src/classroom/core/check/index.ts";
+import { RecordingCheck } from "#server/commands/check.ts";
+import { type Result, fail, instant, ok } from "#viewer/core/base/index.ts";
+import type { CheckReport } from "#classroom/core/check/index.ts";
 import {
   LINE,
   createLineWriter,
   headerLine,
   readRecording,
-} from "../../../src/workbench/core/stream/recording/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
 
 type Node = readonly [name: string, state: string, raft?: object];
 

@@ -1,6 +1,6 @@
 /** A cluster that tests feed with messages, with its event log and history. */
-import { EventLogHistory } from "../../../src/workbench/core/history/intake/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
   apply,
@@ -8,10 +8,10 @@ import {
   openDraft,
   markStale,
   reduce,
-} from "../../../src/viewer/core/cluster/index.ts";
-import type { Message, DeliveryOutcome } from "../../../src/viewer/core/protocol/index.ts";
-import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
-import { type Incident } from "../../../src/workbench/core/history/detect/incidents/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { Message, DeliveryOutcome } from "#viewer/core/protocol/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { type Incident } from "#workbench/core/history/detect/incidents/index.ts";
 
 interface Answer {
   readonly outcome?: DeliveryOutcome;

@@ -1,21 +1,21 @@
 /** For tests: a fixture's timeline, read and composed as the page does it. */
-import { EventLogHistory } from "../../../src/workbench/core/history/intake/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type TimelineInput,
   composeTimeline,
-} from "../../../src/workbench/core/picture/timeline/compose-timeline.ts";
-import { Timeline } from "../../../src/workbench/core/picture/timeline/read-timeline.ts";
+} from "#workbench/core/picture/timeline/compose-timeline.ts";
+import { Timeline } from "#workbench/core/picture/timeline/read-timeline.ts";
 import type { TimelineFixture } from "./timeline-fixture.ts";
 import {
   type TimelineIncidents,
   timelineIncidentsOf,
-} from "../../../src/workbench/core/picture/timeline/timeline-incidents.ts";
+} from "#workbench/core/picture/timeline/timeline-incidents.ts";
 import {
   type TimelineScene,
   createTimelineScene,
-} from "../../../src/workbench/core/picture/timeline/timeline-scene.ts";
-import { fullWindow } from "../../../src/workbench/core/picture/axis/time-window.ts";
+} from "#workbench/core/picture/timeline/timeline-scene.ts";
+import { fullWindow } from "#workbench/core/picture/axis/time-window.ts";
 
 export const SIZE = { width: 1_248, height: 124 };
 

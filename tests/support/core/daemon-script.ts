@@ -1,6 +1,6 @@
 /** For tests: what one daemon's exporter sends, as a script. Members are letters; times are seconds. */
-import type { Message, NodeReport } from "../../../src/viewer/core/protocol/index.ts";
-import { LocalView } from "../../../src/workbench/core/stream/local-view/index.ts";
+import type { Message, NodeReport } from "#viewer/core/protocol/index.ts";
+import { LocalView } from "#workbench/core/stream/local-view/index.ts";
 
 interface Timed {
   readonly at: number;

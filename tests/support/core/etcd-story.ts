@@ -1,5 +1,5 @@
 /** Writes the logs of an etcd cluster whose members go by one letter each. */
-import { LogReader, type LogHistory, historyOf } from "../../../src/diagnosis/core/logs/index.ts";
+import { LogReader, type LogHistory, historyOf } from "#diagnosis/core/logs/index.ts";
 
 export type StoryLine = readonly [second: number, writer: string, text: string];
 

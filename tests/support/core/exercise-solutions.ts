@@ -1,8 +1,8 @@
 /** The model solution of each exercise. The page and the command line know none. */
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
-import { beginningOf } from "../../../src/classroom/core/exercises/judge.ts";
-import type { Exercise } from "../../../src/classroom/core/exercises/index.ts";
-import { act, host, partition, read, write } from "../../../src/classroom/core/lessons/lesson.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { beginningOf } from "#classroom/core/exercises/judge.ts";
+import type { Exercise } from "#classroom/core/exercises/index.ts";
+import { act, host, partition, read, write } from "#classroom/core/lessons/lesson.ts";
 import {
   after,
   all,
@@ -15,9 +15,9 @@ import {
   role,
   snapshot,
   voters,
-} from "../../../src/classroom/core/lessons/condition.ts";
-import { type PlayedStep, playStep } from "../../../src/classroom/core/lessons/index.ts";
-import type { Run } from "../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/lessons/condition.ts";
+import { type PlayedStep, playStep } from "#classroom/core/lessons/index.ts";
+import type { Run } from "#classroom/core/simulation/index.ts";
 
 /** By the exercise's id, with actions that the page offers. */
 const SOLUTIONS: Readonly<Record<string, PlayedStep>> = {

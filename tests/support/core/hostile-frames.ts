@@ -1,5 +1,5 @@
 /** For tests: decodes and applies broken frames, and checks the result of each. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   CLUSTER_LIMIT,
   type ClusterDraft,
@@ -8,13 +8,13 @@ import {
   closeDraft,
   openDraft,
   markStale,
-} from "../../../src/viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type DecodeResult,
   EXCERPT_LENGTH,
   type Message,
   decode,
-} from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** The properties of all objects: what no frame may add to or change. */
 const PROTOTYPES = [Object.prototype, Array.prototype, Map.prototype, String.prototype];

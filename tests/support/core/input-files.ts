@@ -1,12 +1,8 @@
 /** Files for tests, whose bytes arrive in pieces. */
 import { readFileSync } from "node:fs";
-import type { OpenedInput } from "../../../src/workbench/core/inputs/input-types.ts";
-import {
-  InputError,
-  type NamedBytes,
-  openInputs,
-} from "../../../src/workbench/core/inputs/index.ts";
-import { TEXT_FORMATS } from "../../../src/shell/text-formats.ts";
+import type { OpenedInput } from "#workbench/core/inputs/input-types.ts";
+import { InputError, type NamedBytes, openInputs } from "#workbench/core/inputs/index.ts";
+import { TEXT_FORMATS } from "#shell/text-formats.ts";
 
 export function fileOf(name: string, content: Uint8Array | string, length = 65_536): NamedBytes {
   const all = typeof content === "string" ? new TextEncoder().encode(content) : content;

@@ -1,8 +1,8 @@
 /** For tests: writes what a lab's tap prints, and checks it. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { type CheckReport, StreamCheck } from "../../../src/classroom/core/check/index.ts";
-import { PrintedLineReader } from "../../../src/classroom/core/printed/index.ts";
-import { ORIGIN_FRAME } from "../../../src/viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type CheckReport, StreamCheck } from "#classroom/core/check/index.ts";
+import { PrintedLineReader } from "#classroom/core/printed/index.ts";
+import { ORIGIN_FRAME } from "#viewer/core/protocol/index.ts";
 
 /** A line, a pause in milliseconds, or several of them. */
 export type Step = object | number | readonly Step[];

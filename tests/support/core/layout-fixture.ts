@@ -1,7 +1,7 @@
 /** For tests: small clusters, settled layouts, and their positions as text. */
-import { type Point, instant } from "../../../src/viewer/core/base/index.ts";
-import { type Cluster, EMPTY_CLUSTER, reduce } from "../../../src/viewer/core/cluster/index.ts";
-import { type Layout, createLayout } from "../../../src/viewer/core/picture/layout/layout.ts";
+import { type Point, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { type Layout, createLayout } from "#viewer/core/picture/layout/layout.ts";
 
 export const names = (count: number): string[] =>
   Array.from({ length: count }, (_, n) => `node-${n + 1}`);

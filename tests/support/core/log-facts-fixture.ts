@@ -1,16 +1,13 @@
 /** Builds facts of the members a, b and c without log lines, to test one step of a history. */
-import { FactIndex } from "../../../src/diagnosis/core/logs/history/fact-index.ts";
-import { Lives } from "../../../src/diagnosis/core/logs/history/lives.ts";
-import type { LeadershipSources } from "../../../src/diagnosis/core/logs/history/open-leadership.ts";
-import { Roster } from "../../../src/diagnosis/core/logs/history/roster.ts";
-import type { LogEvidence } from "../../../src/diagnosis/core/logs/place/log-evidence.ts";
-import type {
-  LogMember,
-  TimedFact,
-} from "../../../src/diagnosis/core/logs/place/members/members.ts";
-import type { Habits, LogFact } from "../../../src/diagnosis/core/logs/read/log-fact.ts";
-import { keptOf } from "../../../src/diagnosis/core/logs/read/records/kept-facts.ts";
-import { termIn } from "../../../src/diagnosis/core/logs/read/records/fact-record.ts";
+import { FactIndex } from "#diagnosis/core/logs/history/fact-index.ts";
+import { Lives } from "#diagnosis/core/logs/history/lives.ts";
+import type { LeadershipSources } from "#diagnosis/core/logs/history/open-leadership.ts";
+import { Roster } from "#diagnosis/core/logs/history/roster.ts";
+import type { LogEvidence } from "#diagnosis/core/logs/place/log-evidence.ts";
+import type { LogMember, TimedFact } from "#diagnosis/core/logs/place/members/members.ts";
+import type { Habits, LogFact } from "#diagnosis/core/logs/read/log-fact.ts";
+import { keptOf } from "#diagnosis/core/logs/read/records/kept-facts.ts";
+import { termIn } from "#diagnosis/core/logs/read/records/fact-record.ts";
 
 export type Step = readonly [second: number, writer: "a" | "b" | "c", fact: LogFact];
 

@@ -6,7 +6,7 @@ import {
   type NodeReport,
   type StateMessage,
   findSharedUuid,
-} from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** Few, so that messages meet; and among them those that break maps made of objects. */
 const UUIDS = ["a", "b", "c", "__proto__", "constructor", "toString", "hasOwnProperty", "\ud800"];

@@ -1,5 +1,5 @@
 /** For tests: a reader of the wire format that uses no code under test. */
-import type { Message, NodeReport, RaftFacts } from "../../../src/viewer/core/protocol/index.ts";
+import type { Message, NodeReport, RaftFacts } from "#viewer/core/protocol/index.ts";
 
 export type Step = Message | "reconnected";
 

@@ -1,6 +1,6 @@
 /** A cluster with random failures, for tests. A seed decides everything; each step is checked. */
 
-import { nextRandom, requireValue } from "../../../src/viewer/core/base/index.ts";
+import { nextRandom, requireValue } from "#viewer/core/base/index.ts";
 import {
   type Disk,
   type LogEntry,
@@ -19,7 +19,7 @@ import {
   step,
   termAt,
   applyWrite,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 
 interface Committed {
   readonly entry: LogEntry;

@@ -1,6 +1,6 @@
 /** A small cluster for tests, with disks and a message queue that the test controls. */
 
-import { assert, requireValue } from "../../../src/viewer/core/base/index.ts";
+import { assert, requireValue } from "#viewer/core/base/index.ts";
 import {
   type Disk,
   type StepInput,
@@ -14,7 +14,7 @@ import {
   restartNode,
   step,
   applyWrite,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 
 export type Changes = Partial<Omit<RaftOptions, "id">>;
 

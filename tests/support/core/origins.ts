@@ -1,4 +1,4 @@
-import type { Maker, Origin } from "../../../src/viewer/core/protocol/index.ts";
+import type { Maker, Origin } from "#viewer/core/protocol/index.ts";
 
 const MAKERS: Readonly<Record<string, Maker>> = {
   etcd: "bridge",

@@ -1,5 +1,5 @@
 /** One server, S1 of five, and the paper's RPCs to it. A log is a list of terms. */
-import type { AppendEntries } from "../../../src/classroom/core/raft/messages.ts";
+import type { AppendEntries } from "#classroom/core/raft/messages.ts";
 import {
   type Disk,
   type LogEntry,
@@ -11,7 +11,7 @@ import {
   optionsFor,
   restartNode,
   step,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 
 export const FIVE = membershipOf([1, 2, 3, 4, 5]);
 

@@ -1,10 +1,7 @@
 /** Reads a whole recording at once. The product itself reads recordings incrementally. */
-import { type Result, fail, ok, type Instant } from "../../../src/viewer/core/base/index.ts";
-import type { Frame } from "../../../src/viewer/core/protocol/index.ts";
-import {
-  type RecordingHeader,
-  readRecording,
-} from "../../../src/workbench/core/stream/recording/index.ts";
+import { type Result, fail, ok, type Instant } from "#viewer/core/base/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
+import { type RecordingHeader, readRecording } from "#workbench/core/stream/recording/index.ts";
 
 /** A marker or a gap, between the frames. */
 interface RecordingMark {

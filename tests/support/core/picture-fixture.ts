@@ -1,18 +1,13 @@
 /** For tests: feeds a small cluster with messages, and describes its scene as text. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import {
-  EMPTY_CLUSTER,
-  apply,
-  closeDraft,
-  openDraft,
-} from "../../../src/viewer/core/cluster/index.ts";
-import { createLayout } from "../../../src/viewer/core/picture/layout/index.ts";
-import type { EventMessage, Message } from "../../../src/viewer/core/protocol/index.ts";
-import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
-import { INITIAL_CAMERA } from "../../../src/viewer/core/picture/scene/camera.ts";
-import type { PictureInput } from "../../../src/viewer/core/picture/scene/compose-scene.ts";
-import { NODE_STATUSES } from "../../../src/viewer/core/picture/theme/index.ts";
-import { type Scene } from "../../../src/viewer/core/picture/scene/scene.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, apply, closeDraft, openDraft } from "#viewer/core/cluster/index.ts";
+import { createLayout } from "#viewer/core/picture/layout/index.ts";
+import type { EventMessage, Message } from "#viewer/core/protocol/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { INITIAL_CAMERA } from "#viewer/core/picture/scene/camera.ts";
+import type { PictureInput } from "#viewer/core/picture/scene/compose-scene.ts";
+import { NODE_STATUSES } from "#viewer/core/picture/theme/index.ts";
+import { type Scene } from "#viewer/core/picture/scene/scene.ts";
 
 const SIZE = { width: 800, height: 600 };
 const NOTHING_HIDDEN: ReadonlySet<string> = new Set();

@@ -1,10 +1,6 @@
 /** For tests: problems as a source reports them, in Unix time. */
-import {
-  type ProblemFinding,
-  type Setup,
-  problemOf,
-} from "../../../src/workbench/core/problems/index.ts";
-import { type Problem, decode, encode } from "../../../src/viewer/core/protocol/index.ts";
+import { type ProblemFinding, type Setup, problemOf } from "#workbench/core/problems/index.ts";
+import { type Problem, decode, encode } from "#viewer/core/protocol/index.ts";
 
 /** The source's clock at the instant 0: noon, UTC. */
 export const NOON = Date.UTC(2026, 0, 1, 12);

@@ -1,5 +1,5 @@
 /** Random numbers from a seed, so that a test can be repeated exactly. */
-import { requireValue, randomFrom } from "../../../src/viewer/core/base/index.ts";
+import { requireValue, randomFrom } from "#viewer/core/base/index.ts";
 
 export interface SeededRandom {
   /** An integer from 0 up to, not including, `below`. */

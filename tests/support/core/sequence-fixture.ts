@@ -1,29 +1,26 @@
 /** For tests: feeds a small cluster with messages, and describes its diagram as text. */
-import { EventLogHistory } from "../../../src/workbench/core/history/intake/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
   markStale,
-} from "../../../src/viewer/core/cluster/index.ts";
-import type { EventMessage, Message } from "../../../src/viewer/core/protocol/index.ts";
-import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { EventMessage, Message } from "#viewer/core/protocol/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import {
   type SequenceInput,
   createSequenceComposer,
-} from "../../../src/workbench/core/picture/sequence/compose-sequence.ts";
-import { createEventMatcher } from "../../../src/workbench/core/picture/sequence/event-matcher.ts";
-import {
-  ARROW_FLAG,
-  type SequenceScene,
-} from "../../../src/workbench/core/picture/sequence/sequence-scene.ts";
+} from "#workbench/core/picture/sequence/compose-sequence.ts";
+import { createEventMatcher } from "#workbench/core/picture/sequence/event-matcher.ts";
+import { ARROW_FLAG, type SequenceScene } from "#workbench/core/picture/sequence/sequence-scene.ts";
 import {
   EMPTY_SEARCH,
   type SequenceSearch,
-} from "../../../src/workbench/core/picture/sequence/sequence-search.ts";
-import { arrowText } from "../../../src/workbench/core/picture/sequence/sequence-text.ts";
+} from "#workbench/core/picture/sequence/sequence-search.ts";
+import { arrowText } from "#workbench/core/picture/sequence/sequence-text.ts";
 
 /** So wide that a millisecond is one pixel of the plot. */
 const SIZE = { width: 1_128, height: 334 };

@@ -1,5 +1,5 @@
 /** For tests: a random run of a sound Raft, printed in any of the conventions that programs use. */
-import { randomFrom } from "../../../src/viewer/core/base/index.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
 import { type Step, TEST, appends, applies, asks } from "./lab-script.ts";
 
 /** How an index that counts from 1 is printed. */

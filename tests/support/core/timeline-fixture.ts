@@ -1,5 +1,5 @@
 /** For tests: an event log that is filled as the page fills it, with notes from the narrator. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   type Cluster,
@@ -9,14 +9,14 @@ import {
   isNews,
   openDraft,
   markStale,
-} from "../../../src/viewer/core/cluster/index.ts";
-import type { Message } from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import {
   type ClusterSnapshot,
   type EventLog,
   createEventLog,
-} from "../../../src/viewer/core/event-log/index.ts";
-import { createNarrator } from "../../../src/workbench/core/history/tell/narration/index.ts";
+} from "#viewer/core/event-log/index.ts";
+import { createNarrator } from "#workbench/core/history/tell/narration/index.ts";
 
 /** A message, or a change of the connection. */
 export type TimelineEvent =

@@ -5,9 +5,9 @@ import {
   type Microseconds,
   type World,
   inMilliseconds,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { termsOf } from "../../../src/classroom/core/lessons/condition.ts";
-import type { LessonPlan, PlannedStep } from "../../../src/classroom/core/lessons/plan.ts";
+} from "#classroom/core/simulation/index.ts";
+import { termsOf } from "#classroom/core/lessons/condition.ts";
+import type { LessonPlan, PlannedStep } from "#classroom/core/lessons/plan.ts";
 import { eventsOf } from "./explain/lesson-events.ts";
 
 export function transcriptOf({ lesson, steps }: LessonPlan): string {

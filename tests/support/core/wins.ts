@@ -7,12 +7,12 @@ import {
   longWin,
   shortWin,
   winSentence,
-} from "../../../src/workbench/core/history/detect/incidents/win-text.ts";
+} from "#workbench/core/history/detect/incidents/win-text.ts";
 
 export {
   handoverText as toldHandover,
   othersElected as toldOthersElected,
-} from "../../../src/workbench/core/history/detect/incidents/win-text.ts";
+} from "#workbench/core/history/detect/incidents/win-text.ts";
 
 type Facts = Omit<DetailedWin, "winner">;
 

@@ -1,6 +1,6 @@
 /** Frames to break: the capture's, and encoded random messages in both dialects. */
 import * as fc from "fast-check";
-import { encode } from "../../../src/viewer/core/protocol/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { captureFrames } from "./capture.ts";
 import { anyMessage } from "./messages.ts";
 

@@ -1,9 +1,9 @@
 /**
  * For tests: an event log that is written, cut and read, and its figures computed in a simpler way.
  */
-import { EventLogHistory } from "../../../src/workbench/core/history/intake/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 import * as fc from "fast-check";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
@@ -13,9 +13,9 @@ import {
   openDraft,
   markStale,
   reduce,
-} from "../../../src/viewer/core/cluster/index.ts";
-import { type Message, requestKindOf } from "../../../src/viewer/core/protocol/index.ts";
-import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Message, requestKindOf } from "#viewer/core/protocol/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 
 /** A message, or a change of the connection. */
 export interface Came {

@@ -1,12 +1,8 @@
 /** The log of one client of a relay, the same for every format of the stream. */
-import { GREETING_START } from "../../../src/viewer/core/relay/greeting.ts";
-import { isObject, parseJson } from "../../../src/viewer/core/base/index.ts";
-import { RELAY_PROTOCOL, positionIn, readPacket } from "../../../src/viewer/core/relay/packet.ts";
-import {
-  type StreamPosition,
-  type StateReason,
-  parsePosition,
-} from "../../../src/viewer/core/relay/index.ts";
+import { GREETING_START } from "#viewer/core/relay/greeting.ts";
+import { isObject, parseJson } from "#viewer/core/base/index.ts";
+import { RELAY_PROTOCOL, positionIn, readPacket } from "#viewer/core/relay/packet.ts";
+import { type StreamPosition, type StateReason, parsePosition } from "#viewer/core/relay/index.ts";
 
 export type ClientFormat = "plain" | "raftglass.v1" | "sse";
 

@@ -2,8 +2,8 @@
  * Checks the relay's promises on the logs of its clients: ordered, unique, reliable, atomic,
  * resumable, bookmarkable. Returns a sentence for each broken promise.
  */
-import { type StreamPosition, positionText } from "../../../src/viewer/core/relay/index.ts";
-import type { RingLimits } from "../../../server/relay/feed.ts";
+import { type StreamPosition, positionText } from "#viewer/core/relay/index.ts";
+import type { RingLimits } from "#server/relay/feed.ts";
 import type { ClientLog, ClientLogEntry } from "./client-log.ts";
 import { type RelayHistory, describedState, fold } from "./history.ts";
 

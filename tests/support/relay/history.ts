@@ -1,5 +1,5 @@
 /** Records what really passed through a relay, to compare the clients' logs with it. */
-import { START, requireValue } from "../../../src/viewer/core/base/index.ts";
+import { START, requireValue } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
@@ -7,9 +7,9 @@ import {
   closeDraft,
   openDraft,
   markStale,
-} from "../../../src/viewer/core/cluster/index.ts";
-import { type StreamPosition, positionText } from "../../../src/viewer/core/relay/index.ts";
-import { decode } from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type StreamPosition, positionText } from "#viewer/core/relay/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 
 export interface RelayEpoch {
   readonly name: string;

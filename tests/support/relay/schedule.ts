@@ -2,13 +2,13 @@
  * Runs one random schedule from a seed: an exporter that comes and goes, a relay that restarts, and
  * clients that stall, disconnect and return. Returns the broken promises.
  */
-import { nextRandom, requireValue } from "../../../src/viewer/core/base/index.ts";
-import type { ExporterLink } from "../../../src/viewer/core/relay/index.ts";
+import { nextRandom, requireValue } from "#viewer/core/base/index.ts";
+import type { ExporterLink } from "#viewer/core/relay/index.ts";
 import { type ManualClock, createManualClock } from "../server/manual-clock.ts";
-import { RelayFeed } from "../../../server/relay/feed.ts";
-import { createRelayLog } from "../../../server/relay/relay-log.ts";
-import { RelayHub } from "../../../server/relay/relay-hub.ts";
-import { Upstream } from "../../../server/relay/upstream.ts";
+import { RelayFeed } from "#server/relay/feed.ts";
+import { createRelayLog } from "#server/relay/relay-log.ts";
+import { RelayHub } from "#server/relay/relay-hub.ts";
+import { Upstream } from "#server/relay/upstream.ts";
 import type { ClientFormat } from "./client-log.ts";
 import { breachesOf } from "./contract.ts";
 import { RelayHistory, describedState, fold } from "./history.ts";

@@ -1,12 +1,12 @@
 /** A client of a relay over a network in memory, which reads when the schedule says so. */
-import type { StreamPosition } from "../../../src/viewer/core/relay/index.ts";
-import type { RelayHub } from "../../../server/relay/relay-hub.ts";
+import type { StreamPosition } from "#viewer/core/relay/index.ts";
+import type { RelayHub } from "#server/relay/relay-hub.ts";
 import {
   PACKET_FORMAT,
   SSE_FORMAT,
   PLAIN_FORMAT,
   type StreamFormat,
-} from "../../../server/relay/stream-format.ts";
+} from "#server/relay/stream-format.ts";
 import { type ClientLog, type ClientFormat, entriesOf, positionOf } from "./client-log.ts";
 
 const FORMATS: Readonly<Record<ClientFormat, StreamFormat>> = {

@@ -1,10 +1,10 @@
 /** An exporter and its one connection, over a network in memory. */
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import type {
   ConnectExporter,
   ConnectionEnd,
   ExporterHandlers,
-} from "../../../server/exporter/exporter-client.ts";
+} from "#server/exporter/exporter-client.ts";
 
 interface SimulatedLink {
   readonly handlers: ExporterHandlers;

@@ -1,6 +1,6 @@
 /** For tests: requests by their host and origin, and whether each server must accept them. */
 import { hostname } from "node:os";
-import { type AccessGuard, createAccessGuard } from "../../../server/http/access-guard.ts";
+import { type AccessGuard, createAccessGuard } from "#server/http/access-guard.ts";
 
 /** Four servers of different openness. */
 export const GUARDS = {

@@ -1,7 +1,7 @@
 /** For tests: reads the recordings in `tests/fixtures/exporter-runs`. */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { withMaker } from "../../../src/workbench/core/stream/recording/index.ts";
+import { withMaker } from "#workbench/core/stream/recording/index.ts";
 
 const DAY_MS = 86_400_000;
 

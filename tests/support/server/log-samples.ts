@@ -1,6 +1,6 @@
 /** Reads the sample logs, and tells the history of texts. */
 import { readFileSync } from "node:fs";
-import { reportOfLogs, answerLines, answerOf } from "../../../src/diagnosis/core/answer/index.ts";
+import { reportOfLogs, answerLines, answerOf } from "#diagnosis/core/answer/index.ts";
 import { gunzipSync } from "node:zlib";
 import {
   type LogHistory,
@@ -8,7 +8,7 @@ import {
   type ReadLogs,
   historyOf,
   wholeHistoryOf,
-} from "../../../src/diagnosis/core/logs/index.ts";
+} from "#diagnosis/core/logs/index.ts";
 import { visibleNamesIn } from "./visible-names.ts";
 
 /** The lines of each file, by its name. */

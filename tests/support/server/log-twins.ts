@@ -2,7 +2,7 @@
  * Writes the same log lines as text and as JSON, as each system's own logger does. NATS, OVSDB,
  * Redpanda and pfsd log only text, and Kafka leaves its layout to Log4j.
  */
-import { type JsonObject, isObject, parseJson } from "../../../src/viewer/core/base/index.ts";
+import { type JsonObject, isObject, parseJson } from "#viewer/core/base/index.ts";
 
 export interface Twins {
   readonly text: string;

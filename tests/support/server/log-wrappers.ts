@@ -1,5 +1,5 @@
 /** Wraps the lines of logs as stores, journals and terminals do, in combinations of chance. */
-import { unwrap } from "../../../src/diagnosis/core/logs/index.ts";
+import { unwrap } from "#diagnosis/core/logs/index.ts";
 import type { LogLines } from "./log-samples.ts";
 import { BY_HOST } from "./logs-by-host.ts";
 

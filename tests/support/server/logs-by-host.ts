@@ -1,5 +1,5 @@
 /** Wraps logs as scripts collect them: under their hosts, with no times but their own. */
-import { groupBy } from "../../../src/viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 
 type Entry = Readonly<Record<"host" | "text", string>>;
 type Form = (entries: readonly Entry[], chance: () => number) => string;

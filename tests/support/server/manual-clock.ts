@@ -1,6 +1,6 @@
 /** A clock that stands still until the test advances it. */
 import { onTestFinished, vi } from "vitest";
-import { type ProcessClock, systemClock } from "../../../server/shared/clock.ts";
+import { type ProcessClock, systemClock } from "#server/shared/clock.ts";
 
 export interface ManualClock extends ProcessClock {
   /** Lets time pass; what becomes due on the way is called at its own time. */

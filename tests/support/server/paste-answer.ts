@@ -1,6 +1,6 @@
 /** The answer to a few lines in one file. */
-import { reportOfLogs, answerOf } from "../../../src/diagnosis/core/answer/index.ts";
-import { LogReader, historyOf } from "../../../src/diagnosis/core/logs/index.ts";
+import { reportOfLogs, answerOf } from "#diagnosis/core/answer/index.ts";
+import { LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
 
 export function answerTo(...lines: readonly string[]) {
   const reader = new LogReader(2026);

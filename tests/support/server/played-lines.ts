@@ -1,7 +1,7 @@
 /** For tests: the recording that the command line finds in a file, a folder or stdin. */
 import { Readable } from "node:stream";
-import { openBytes } from "../../../server/commands/open-files.ts";
-import { openRecording } from "../../../server/recording/recording-reader.ts";
+import { openBytes } from "#server/commands/open-files.ts";
+import { openRecording } from "#server/recording/recording-reader.ts";
 
 /** The lines of the recording, or the sentence that refuses it. `input`: what `-` reads. */
 export async function playedLines(path: string, input: Uint8Array): Promise<string> {

@@ -1,5 +1,5 @@
 /** Asks a page's server as the page does: with the token of the link that the command printed. */
-import { FACTS_QUERY, type ServerFacts } from "../../../src/viewer/core/base/index.ts";
+import { FACTS_QUERY, type ServerFacts } from "#viewer/core/base/index.ts";
 
 export function tokenIn(link: string | URL): string {
   return new URL(link).searchParams.get("token") ?? "";

@@ -1,7 +1,7 @@
 /** Runs a follower until the test ends, and records all that it reports. */
 import { expect, onTestFinished } from "vitest";
-import type { Result } from "../../../src/viewer/core/base/index.ts";
-import type { Follower, LogSink } from "../../../server/diagnosis/follow/follower.ts";
+import type { Result } from "#viewer/core/base/index.ts";
+import type { Follower, LogSink } from "#server/diagnosis/follow/follower.ts";
 
 export class RecordingSink implements LogSink {
   /** The text of each log, by its name. */

@@ -1,7 +1,7 @@
 /** Runs a command inside the test, without a process of its own. */
 import { onTestFinished } from "vitest";
-import { runCommandLine } from "../../../server/cli/program.ts";
-import { type Io, escapedLinesTo } from "../../../server/shared/io.ts";
+import { runCommandLine } from "#server/cli/program.ts";
+import { type Io, escapedLinesTo } from "#server/shared/io.ts";
 
 export interface RunningCommand {
   readonly out: string[];

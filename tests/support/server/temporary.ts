@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { Result } from "../../../src/viewer/core/base/index.ts";
+import type { Result } from "#viewer/core/base/index.ts";
 
 /** A folder with these files in it. */
 export async function folderOf(files: Readonly<Record<string, string>>): Promise<string> {

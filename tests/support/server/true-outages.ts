@@ -3,16 +3,16 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { type LogHistory, historyEnd, unwrap } from "../../../src/diagnosis/core/logs/index.ts";
-import { messagesOf } from "../../../src/diagnosis/core/logs/recording/to-recording.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type LogHistory, historyEnd, unwrap } from "#diagnosis/core/logs/index.ts";
+import { messagesOf } from "#diagnosis/core/logs/recording/to-recording.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
   assess,
   isTakingPart,
   reduce,
-} from "../../../src/viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import type { LogLines } from "./log-samples.ts";
 import { visibleNamesIn } from "./visible-names.ts";
 

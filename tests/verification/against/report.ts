@@ -1,5 +1,5 @@
 /** Groups what was found in the inputs by kind, for printing. */
-import { countOf } from "../../../src/viewer/core/base/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
 
 export interface Found {
   readonly input: string;

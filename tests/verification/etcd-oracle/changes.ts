@@ -1,7 +1,7 @@
 /** Parses membership changes in the short form of etcd's scripts: `v1 l2 r3 u4`. */
 
-import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
-import type { NodeChange } from "../../../src/classroom/core/raft/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
+import type { NodeChange } from "#classroom/core/raft/index.ts";
 
 const TYPES: ReadonlyMap<string, NodeChange["type"]> = new Map([
   ["v", "add-voter"],

@@ -1,7 +1,7 @@
 /** Runs all comparisons with etcd's library, and prints the results. */
 
 import { readFileSync } from "node:fs";
-import type { RaftOptions } from "../../../src/classroom/core/raft/index.ts";
+import type { RaftOptions } from "#classroom/core/raft/index.ts";
 import { Counts } from "./counts.ts";
 import { compareData } from "./data.ts";
 import { generate } from "./generate.ts";

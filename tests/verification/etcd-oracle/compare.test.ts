@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { assert } from "../../../src/viewer/core/base/index.ts";
+import { assert } from "#viewer/core/base/index.ts";
 import { KNOWN_PANICS, differenceOf, isEndedByPanic } from "./compare.ts";
 
 describe("comparing two results", () => {

@@ -1,6 +1,6 @@
 /** Counts how often each interesting event happened, to make sure that the comparison covers it. */
 
-import type { StepInput, RaftMessage, RaftNode } from "../../../src/classroom/core/raft/index.ts";
+import type { StepInput, RaftMessage, RaftNode } from "#classroom/core/raft/index.ts";
 
 /** About one script in 55 ends early. More than this is suspicious. */
 const ONE_IN = 30;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { membershipOf } from "../../../src/classroom/core/raft/index.ts";
+import { membershipOf } from "#classroom/core/raft/index.ts";
 import { loneNode } from "../../support/core/network-fixture.ts";
 import { deviationOf } from "./deviations.ts";
 

@@ -1,11 +1,7 @@
 /** The two intended deviations from etcd's library, which scripts must avoid. */
 
-import { changeMembers } from "../../../src/classroom/core/raft/membership.ts";
-import type {
-  StepInput,
-  MembershipChange,
-  RaftNode,
-} from "../../../src/classroom/core/raft/index.ts";
+import { changeMembers } from "#classroom/core/raft/membership.ts";
+import type { StepInput, MembershipChange, RaftNode } from "#classroom/core/raft/index.ts";
 
 type Deviation = "impossible change" | "stale read";
 

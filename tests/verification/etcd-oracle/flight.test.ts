@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { RaftMessage } from "../../../src/classroom/core/raft/index.ts";
+import type { RaftMessage } from "#classroom/core/raft/index.ts";
 import { chooseMessages } from "./flight.ts";
 
 const message = (from: number, to: number): RaftMessage => ({

@@ -1,6 +1,6 @@
 /** Selects some of the messages in flight, which are kept in the order of sending. */
 
-import type { RaftMessage, NodeId } from "../../../src/classroom/core/raft/index.ts";
+import type { RaftMessage, NodeId } from "#classroom/core/raft/index.ts";
 
 interface MessageChoice {
   readonly from?: NodeId;

@@ -1,7 +1,7 @@
 /** Generates a random script from a seed. Equal seeds give equal scripts. */
 
-import { requireValue, randomFrom } from "../../../src/viewer/core/base/index.ts";
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
+import { requireValue, randomFrom } from "#viewer/core/base/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
 import type { ScriptCluster, ScriptCommand, Crash, Script } from "./script.ts";
 
 const MAX_NODES = 6;

@@ -1,13 +1,13 @@
 /** Runs the commands of etcd's interaction format on a cluster of ours. */
 
-import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import {
   type MembershipChange,
   type RaftMessage,
   type NodeId,
   type RaftOptions,
   membershipOf,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import { parseChanges } from "./changes.ts";
 import type { Interaction } from "./interaction.ts";
 import type { Argument, Stanza } from "./stanzas.ts";

@@ -1,6 +1,6 @@
 /** Generates a random script in etcd's interaction format. */
 
-import { requireValue, randomFrom } from "../../../src/viewer/core/base/index.ts";
+import { requireValue, randomFrom } from "#viewer/core/base/index.ts";
 
 const MAX_COMMANDS = 30;
 

@@ -1,9 +1,9 @@
 /** A cluster of ours as in etcd's test environment: nodes hold back output until processed. */
 
-import { closeNodeDraft, openNodeDraft } from "../../../src/classroom/core/raft/draft.ts";
-import { applyOnce } from "../../../src/classroom/core/raft/apply.ts";
-import { takeInput } from "../../../src/classroom/core/raft/step.ts";
-import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
+import { closeNodeDraft, openNodeDraft } from "#classroom/core/raft/draft.ts";
+import { applyOnce } from "#classroom/core/raft/apply.ts";
+import { takeInput } from "#classroom/core/raft/step.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import {
   type StepInput,
   type Log,
@@ -21,7 +21,7 @@ import {
   optionsFor,
   restartNode,
   termAt,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import { deviationOf } from "./deviations.ts";
 import { chooseMessages } from "./flight.ts";
 import { type NodeSummary, summaryOf } from "./node-summary.ts";

@@ -1,6 +1,6 @@
 /** One of our nodes with its disk and a state machine that appends all values. */
 
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import {
   type Disk,
   type StepInput,
@@ -16,7 +16,7 @@ import {
   restartNode,
   step,
   applyWrite,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import type { ScriptCluster, Crash } from "./script.ts";
 import { readText } from "./text.ts";
 

@@ -1,15 +1,7 @@
 /** Runs etcd's test data for membership changes (`confchange/testdata`) on our functions. */
 
-import {
-  changeSimply,
-  enterJoint,
-  leaveJoint,
-} from "../../../src/classroom/core/raft/membership.ts";
-import {
-  type Membership,
-  type NodeId,
-  membershipOf,
-} from "../../../src/classroom/core/raft/index.ts";
+import { changeSimply, enterJoint, leaveJoint } from "#classroom/core/raft/membership.ts";
+import { type Membership, type NodeId, membershipOf } from "#classroom/core/raft/index.ts";
 import { parseChanges } from "./changes.ts";
 import type { Stanza } from "./stanzas.ts";
 

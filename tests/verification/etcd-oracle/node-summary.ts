@@ -9,7 +9,7 @@ import {
   type RaftRole,
   type Term,
   firstIndex,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 
 export interface NodeSummary {
   readonly id: NodeId;

@@ -1,12 +1,12 @@
 /** Plays a script on our implementation. play.go does the same with etcd's library. */
 
-import { assert, requireValue } from "../../../src/viewer/core/base/index.ts";
+import { assert, requireValue } from "#viewer/core/base/index.ts";
 import {
   type StepInput,
   type RaftMessage,
   type NodeId,
   type RaftOptions,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import { parseChanges } from "./changes.ts";
 import type { Counts } from "./counts.ts";
 import { deviationOf } from "./deviations.ts";

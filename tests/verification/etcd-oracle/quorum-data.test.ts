@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { MembershipData } from "./membership-data.ts";
 import { quorumOutput } from "./quorum-data.ts";
 import { type Stanza, parseStanzas } from "./stanzas.ts";

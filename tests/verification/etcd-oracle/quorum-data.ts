@@ -1,11 +1,7 @@
 /** Runs etcd's test data for quorums (`quorum/testdata`) on our functions. */
 
-import {
-  committedIndex,
-  jointCommittedIndex,
-  voteResult,
-} from "../../../src/classroom/core/raft/quorum.ts";
-import { type NodeId, jointVoteResult } from "../../../src/classroom/core/raft/index.ts";
+import { committedIndex, jointCommittedIndex, voteResult } from "#classroom/core/raft/quorum.ts";
+import { type NodeId, jointVoteResult } from "#classroom/core/raft/index.ts";
 import type { Stanza } from "./stanzas.ts";
 
 const RESULTS = { won: "VoteWon", lost: "VoteLost", pending: "VotePending" } as const;

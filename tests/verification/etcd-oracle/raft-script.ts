@@ -4,7 +4,7 @@
  */
 
 import { readFileSync } from "node:fs";
-import { type Result, fail } from "../../../src/viewer/core/base/index.ts";
+import { type Result, fail } from "#viewer/core/base/index.ts";
 import { Interaction } from "./interaction.ts";
 import { COMMAND_NAMES, runStanza } from "./interaction-commands.ts";
 import { type Stanza, parseStanzas } from "./stanzas.ts";

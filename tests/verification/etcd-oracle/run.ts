@@ -4,7 +4,7 @@
  */
 
 import { parseArgs } from "node:util";
-import { FAULTS } from "../../../src/classroom/core/raft/index.ts";
+import { FAULTS } from "#classroom/core/raft/index.ts";
 import { type OracleOptions, runCommand } from "./command.ts";
 
 const USAGE =

@@ -1,6 +1,6 @@
 /** Plays a script on both sides. A difference is reduced to a short script that people can read. */
 
-import type { RaftOptions } from "../../../src/classroom/core/raft/index.ts";
+import type { RaftOptions } from "#classroom/core/raft/index.ts";
 import { type ScriptDifference, differenceOf, isEndedByPanic } from "./compare.ts";
 import { Counts } from "./counts.ts";
 import type { Library } from "./library.ts";

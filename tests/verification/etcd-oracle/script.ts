@@ -1,6 +1,6 @@
 /** The format of a script, which script.go shares. */
 
-import type { MembershipChange, NodeId } from "../../../src/classroom/core/raft/index.ts";
+import type { MembershipChange, NodeId } from "#classroom/core/raft/index.ts";
 
 /** A cluster and a list of commands, to be played on both sides. */
 export interface Script {

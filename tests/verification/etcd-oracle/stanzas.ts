@@ -3,7 +3,7 @@
  * command with arguments, input lines, `----`, and the expected output up to an empty line.
  */
 
-import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 
 export interface Stanza {
   /** Line of the command, counted from 1. */

@@ -1,6 +1,6 @@
 /** Formats everything that is compared as text. text.go does the same for the other side. */
 
-import type { EntryData } from "../../../src/classroom/core/raft/log/types.ts";
+import type { EntryData } from "#classroom/core/raft/log/types.ts";
 import type {
   LogEntry,
   Membership,
@@ -9,7 +9,7 @@ import type {
   NodeId,
   RaftNode,
   ReadAnswer,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import { type NodeSummary, summaryOf } from "./node-summary.ts";
 
 const LETTERS = { "add-voter": "v", "add-learner": "l", remove: "r", update: "u" } as const;

@@ -1,11 +1,6 @@
 import { expect, test } from "vitest";
-import {
-  EXERCISES,
-  type Exercise,
-  Judge,
-  allows,
-} from "../../../src/classroom/core/exercises/index.ts";
-import { type Action, encodeRun } from "../../../src/classroom/core/simulation/index.ts";
+import { EXERCISES, type Exercise, Judge, allows } from "#classroom/core/exercises/index.ts";
+import { type Action, encodeRun } from "#classroom/core/simulation/index.ts";
 import { shortOrLong } from "../../support/core/long.ts";
 import { type PlayedRun, WEIGHTS, studentsOf } from "./random-presses.ts";
 import { STATEMENTS } from "./statements.ts";

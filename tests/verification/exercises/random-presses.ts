@@ -2,8 +2,8 @@
 import {
   RandomGenerator,
   randomStateFor,
-} from "../../../src/classroom/core/simulation/world/random-generator.ts";
-import { type Exercise, startOf } from "../../../src/classroom/core/exercises/index.ts";
+} from "#classroom/core/simulation/world/random-generator.ts";
+import { type Exercise, startOf } from "#classroom/core/exercises/index.ts";
 import { solve } from "../../support/core/exercise-solutions.ts";
 import {
   encodeRun,
@@ -20,7 +20,7 @@ import {
   replay,
   seconds,
   timedAction,
-} from "../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 
 /** Every action that a link can hold, whether an exercise allows it or not. */
 type Button = Action["type"];

@@ -2,14 +2,9 @@
  * Each exercise's task, stated a second time. The goals look at worlds as a run goes on; these read
  * the facts of the whole run, and call nothing of the goals or of the algorithm.
  */
-import type { HostStatus } from "../../../src/classroom/core/simulation/world/host.ts";
-import type {
-  Disk,
-  LogEntry,
-  Membership,
-  RaftNode,
-} from "../../../src/classroom/core/raft/index.ts";
-import type { WorldFact } from "../../../src/classroom/core/simulation/index.ts";
+import type { HostStatus } from "#classroom/core/simulation/world/host.ts";
+import type { Disk, LogEntry, Membership, RaftNode } from "#classroom/core/raft/index.ts";
+import type { WorldFact } from "#classroom/core/simulation/index.ts";
 import type { PlayedRun } from "./random-presses.ts";
 
 /** When the task was first fulfilled, in microseconds; undefined if never. */

@@ -1,13 +1,13 @@
 /** Compares the cells that the page rebuilds from a recording with what the members' disks held. */
-import { entryOf, instant } from "../../../src/viewer/core/base/index.ts";
-import { readRecording } from "../../../src/workbench/core/stream/recording/index.ts";
+import { entryOf, instant } from "#viewer/core/base/index.ts";
+import { readRecording } from "#workbench/core/stream/recording/index.ts";
 import {
   type EntryId,
   type MemberLog,
   type ReplicatedLogs,
   cellAt,
   nameIn,
-} from "../../../src/workbench/core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 import { watchLog } from "../../support/app/watched-log.ts";
 import type { DiskRecord, Run, StoredEntry, StoredState, TrueSecond } from "./saved-run.ts";
 

@@ -2,12 +2,12 @@
  * The cluster of `demo --etcd`, kept in the conditions of a schedule. The demo only carries out the
  * faults: what the members say, store and commit is learnt from themselves.
  */
-import { createDemoClient } from "../../../server/diagnosis/bridge/etcd/demo-client.ts";
-import { GOING_AWAY } from "../../../server/exporter/close-codes.ts";
-import { createAccessGuard } from "../../../server/http/access-guard.ts";
-import { type EtcdDemo, openEtcdDemo } from "../../../server/real-etcd/etcd-demo.ts";
-import type { Member } from "../../../server/real-etcd/member.ts";
-import { entryOf } from "../../../src/viewer/core/base/index.ts";
+import { createDemoClient } from "#server/diagnosis/bridge/etcd/demo-client.ts";
+import { GOING_AWAY } from "#server/exporter/close-codes.ts";
+import { createAccessGuard } from "#server/http/access-guard.ts";
+import { type EtcdDemo, openEtcdDemo } from "#server/real-etcd/etcd-demo.ts";
+import type { Member } from "#server/real-etcd/member.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { Conditions } from "./director.ts";
 import { DiskFollower } from "./etcd-disk-follower.ts";
 import { askStatus, probe } from "./etcd-witness.ts";

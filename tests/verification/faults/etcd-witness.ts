@@ -1,5 +1,5 @@
 /** Asks one etcd member for its state, and writes through it, at its own port and with no code of the demo. */
-import { encodeMessage } from "../../../server/diagnosis/bridge/etcd/etcd-messages.ts";
+import { encodeMessage } from "#server/diagnosis/bridge/etcd/etcd-messages.ts";
 import { callEtcd } from "../../support/bridge/call-etcd.ts";
 import type { MemberState, WriteResult } from "./saved-run.ts";
 

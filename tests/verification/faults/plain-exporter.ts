@@ -2,8 +2,8 @@
  * An exporter that is written from the specification alone, so it has no terms. It goes on listing a
  * dead or frozen member with its last role, until its own timeout ends.
  */
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
-import type { Message, NodeReport } from "../../../src/viewer/core/protocol/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
+import type { Message, NodeReport } from "#viewer/core/protocol/index.ts";
 import type { Line, Stream } from "../laws/stream.ts";
 import { nameOf } from "./simulated-cluster.ts";
 import type { Passage, Step, Trace } from "./views/trace.ts";

@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { runCommandLine } from "../../../server/cli/program.ts";
-import { EXIT, escapedLinesTo } from "../../../server/shared/io.ts";
+import { runCommandLine } from "#server/cli/program.ts";
+import { EXIT, escapedLinesTo } from "#server/shared/io.ts";
 import { type Verdict, verdictAt, verdictsOf } from "../../support/verdicts.ts";
 import { type CellMistake, type CellScore, scoreCells } from "./cells.ts";
 import type { Run, TrueSecond } from "./saved-run.ts";

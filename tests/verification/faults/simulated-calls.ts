@@ -1,7 +1,7 @@
 /** Reports the simulator's messages as a caller's exporter does: requests it sends, replies it gets. */
-import type { NodeId, RaftMessage } from "../../../src/classroom/core/raft/index.ts";
-import { type WorldFact, inMilliseconds } from "../../../src/classroom/core/simulation/index.ts";
-import type { EventMessage } from "../../../src/viewer/core/protocol/index.ts";
+import type { NodeId, RaftMessage } from "#classroom/core/raft/index.ts";
+import { type WorldFact, inMilliseconds } from "#classroom/core/simulation/index.ts";
+import type { EventMessage } from "#viewer/core/protocol/index.ts";
 import { EPOCH, nameOf } from "./simulated-cluster.ts";
 
 export interface ReportedCall {

@@ -1,5 +1,5 @@
 /** The simulator's Raft, kept in the conditions of a schedule. Its members testify as real ones do. */
-import { type NodeChange, type NodeId, lastIndex } from "../../../src/classroom/core/raft/index.ts";
+import { type NodeChange, type NodeId, lastIndex } from "#classroom/core/raft/index.ts";
 import {
   type Action,
   type FactListener,
@@ -16,7 +16,7 @@ import {
   seconds,
   setupOf,
   worldAfter,
-} from "../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { type Conditions, MEMBERS } from "./director.ts";
 import type { Testimony } from "./saved-run.ts";
 

@@ -2,18 +2,9 @@
  * One machine's exporter in a simulated cluster. Like the Go exporter, it shows the reports of the
  * members that it can reach. Unlike it, it learns roles only by polling, so they come late.
  */
-import {
-  type NodeId,
-  type RaftNode,
-  lastIndex,
-  lastTerm,
-} from "../../../src/classroom/core/raft/index.ts";
-import { hostOf } from "../../../src/classroom/core/simulation/index.ts";
-import {
-  type Message,
-  type NodeReport,
-  roleText,
-} from "../../../src/viewer/core/protocol/index.ts";
+import { type NodeId, type RaftNode, lastIndex, lastTerm } from "#classroom/core/raft/index.ts";
+import { hostOf } from "#classroom/core/simulation/index.ts";
+import { type Message, type NodeReport, roleText } from "#viewer/core/protocol/index.ts";
 import type { Conditions } from "./director.ts";
 import type { ReportedCall } from "./simulated-calls.ts";
 import { EPOCH, type SimulatedCluster, nameOf } from "./simulated-cluster.ts";

@@ -1,13 +1,9 @@
 /** Puts the simulator through a schedule in virtual time, and records it through the real merger. */
-import type { NodeId, RaftNode } from "../../../src/classroom/core/raft/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { type LinkHandlers, Merger } from "../../../src/workbench/core/stream/merge/index.ts";
-import { encode } from "../../../src/viewer/core/protocol/index.ts";
-import {
-  LINE,
-  createLineWriter,
-  headerLine,
-} from "../../../src/workbench/core/stream/recording/index.ts";
+import type { NodeId, RaftNode } from "#classroom/core/raft/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type LinkHandlers, Merger } from "#workbench/core/stream/merge/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { LINE, createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
 import { WorldClock } from "../truth/world-clock.ts";
 import { Director, MEMBERS } from "./director.ts";
 import { FAULT_KINDS, type Schedule } from "./schedule.ts";

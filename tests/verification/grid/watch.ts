@@ -1,6 +1,6 @@
 /** Collects what Raftglass says of a stream. No other file of the grid uses the product's rules. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { AlarmMonitor } from "../../../src/workbench/app/incidents/alarms/alarm-monitor.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { AlarmMonitor } from "#workbench/app/incidents/alarms/alarm-monitor.ts";
 import { shownIn } from "../../support/app/exporter-runs.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { verdictsOf } from "../../support/verdicts.ts";

@@ -1,8 +1,8 @@
 /** What `status`, `history` and `check` say of a stream, as claims that can be compared. */
-import { RecordingCheck } from "../../../server/commands/check.ts";
-import type { CheckResult } from "../../../src/classroom/core/check/index.ts";
-import { entryOf } from "../../../src/viewer/core/base/index.ts";
-import type { Problem } from "../../../src/viewer/core/protocol/index.ts";
+import { RecordingCheck } from "#server/commands/check.ts";
+import type { CheckResult } from "#classroom/core/check/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { type Verdict, verdictsOf } from "../../support/verdicts.ts";
 import { originalName } from "./changes.ts";
 import { type Stream, entriesOf } from "./stream.ts";

@@ -1,12 +1,12 @@
 /** The changes that the laws make to a stream. None of them changes what the cluster did. */
-import { reportsIn, roleOf } from "../../../src/workbench/core/stream/merge/exporter-stream.ts";
+import { reportsIn, roleOf } from "#workbench/core/stream/merge/exporter-stream.ts";
 import {
   type NodeReport,
   type RaftFacts,
   isLeaderKind,
   isReply,
   knownKindOf,
-} from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { SeededRandom } from "../../support/core/seeded-random.ts";
 import {
   Greeter,

@@ -1,6 +1,6 @@
 /** The ways in which the answers to a changed stream must agree with those to the original. */
-import { isUnreachable } from "../../../src/viewer/core/cluster/index.ts";
-import type { Problem } from "../../../src/viewer/core/protocol/index.ts";
+import { isUnreachable } from "#viewer/core/cluster/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { Verdict } from "../../support/verdicts.ts";
 import { type Answers, SHIFT_MS, claimsOf, problemClaims } from "./answers.ts";
 import { LATE_MS } from "./changes.ts";

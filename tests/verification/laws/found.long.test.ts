@@ -1,7 +1,7 @@
 /** Trials that once broke a law. CI's share of the laws need not have them. */
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { LAWS, tryLaw } from "./laws.ts";
 import { runsIn } from "./runs.ts";
 

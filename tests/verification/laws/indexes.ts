@@ -1,11 +1,11 @@
 /** What a stream's indexes show outright, read without any of the product's bookkeeping. */
-import { reportsIn } from "../../../src/workbench/core/stream/merge/exporter-stream.ts";
+import { reportsIn } from "#workbench/core/stream/merge/exporter-stream.ts";
 import {
   type EventMessage,
   type NodeReport,
   isLeaderKind,
   parseNodeState,
-} from "../../../src/viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { SHIFT_MS } from "./answers.ts";
 import type { Stream } from "./stream.ts";
 

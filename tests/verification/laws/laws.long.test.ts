@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { seededRandom } from "../../support/core/seeded-random.ts";
 import { runCommand } from "../../support/server/run-command.ts";
 import { folderOf } from "../../support/server/temporary.ts";

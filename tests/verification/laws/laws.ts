@@ -1,8 +1,8 @@
 /** The laws of README.md: each changes a run, and says how the answers must agree. */
-import { memoizeWeak } from "../../../src/viewer/core/base/index.ts";
-import type { ClusterNode } from "../../../src/viewer/core/cluster/index.ts";
-import { REPLICATION_TIMEOUT_MS } from "../../../src/workbench/core/stream/failure-detector/index.ts";
-import { type Message, habitsOf } from "../../../src/viewer/core/protocol/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
+import type { ClusterNode } from "#viewer/core/cluster/index.ts";
+import { REPLICATION_TIMEOUT_MS } from "#workbench/core/stream/failure-detector/index.ts";
+import { type Message, habitsOf } from "#viewer/core/protocol/index.ts";
 import { type SeededRandom, seededRandom } from "../../support/core/seeded-random.ts";
 import type { Verdict } from "../../support/verdicts.ts";
 import { Answers, SHIFT_MS } from "./answers.ts";

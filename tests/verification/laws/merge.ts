@@ -1,13 +1,9 @@
 /** Plays the streams of several exporters through the real merger, in virtual time. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import {
-  KeptPast,
-  type LinkHandlers,
-  Merger,
-} from "../../../src/workbench/core/stream/merge/index.ts";
-import { joinPasts } from "../../../src/workbench/core/stream/merge/joined-past.ts";
-import { type Message, encode } from "../../../src/viewer/core/protocol/index.ts";
-import { writePast } from "../../../src/viewer/core/relay/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { KeptPast, type LinkHandlers, Merger } from "#workbench/core/stream/merge/index.ts";
+import { joinPasts } from "#workbench/core/stream/merge/joined-past.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
+import { writePast } from "#viewer/core/relay/index.ts";
 import { Greeter, type Line, type Stream, endOf, messagesIn, wireOf } from "./stream.ts";
 
 const CONNECT_MS = 30;

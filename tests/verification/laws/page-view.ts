@@ -1,23 +1,15 @@
 /** What a page claims of the present, as data. Its words are kept only to explain a failure. */
-import {
-  type AppState,
-  newestSituation,
-  sessionHistory,
-} from "../../../src/workbench/app/store/index.ts";
-import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
-import { summarize } from "../../../src/workbench/app/summary/summarize.ts";
-import { listedProblems } from "../../../src/workbench/app/ui/session-history.ts";
-import {
-  connectionOf,
-  describeHealth,
-  buildStatusLine,
-} from "../../../src/workbench/app/ui/status/index.ts";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
-import { LEADERS } from "../../../src/workbench/core/history/detect/tracks/index.ts";
-import type { ClusterState } from "../../../src/workbench/core/stream/analysis/index.ts";
-import type { LogView } from "../../../src/workbench/core/stream/replicated-log/index.ts";
+import { type AppState, newestSituation, sessionHistory } from "#workbench/app/store/index.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import { summarize } from "#workbench/app/summary/summarize.ts";
+import { listedProblems } from "#workbench/app/ui/session-history.ts";
+import { connectionOf, describeHealth, buildStatusLine } from "#workbench/app/ui/status/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { LEADERS } from "#workbench/core/history/detect/tracks/index.ts";
+import type { ClusterState } from "#workbench/core/stream/analysis/index.ts";
+import type { LogView } from "#workbench/core/stream/replicated-log/index.ts";
 import { isStall, problemClaims } from "./answers.ts";
-import { majorityOf } from "../../../src/viewer/core/cluster/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
 
 /** Members go by their names. */
 export interface PageView {

@@ -1,14 +1,10 @@
 /** Compares what is drawn: more hosts or more fields take nothing true out of the picture. */
-import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
-import { instant, memoizeWeak } from "../../../src/viewer/core/base/index.ts";
-import { type ClusterNode, isTakingPart } from "../../../src/viewer/core/cluster/index.ts";
-import { reportsIn, roleOf } from "../../../src/workbench/core/stream/merge/exporter-stream.ts";
-import {
-  type Message,
-  type NodeReport,
-  parseNodeState,
-} from "../../../src/viewer/core/protocol/index.ts";
-import { EVIDENCE_MS } from "../../../src/workbench/core/stream/failure-detector/index.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import { instant, memoizeWeak } from "#viewer/core/base/index.ts";
+import { type ClusterNode, isTakingPart } from "#viewer/core/cluster/index.ts";
+import { reportsIn, roleOf } from "#workbench/core/stream/merge/exporter-stream.ts";
+import { type Message, type NodeReport, parseNodeState } from "#viewer/core/protocol/index.ts";
+import { EVIDENCE_MS } from "#workbench/core/stream/failure-detector/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { SHIFT_MS } from "./answers.ts";
 import { mapReports } from "./changes.ts";

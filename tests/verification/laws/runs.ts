@@ -2,11 +2,8 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { parseNodeState } from "../../../src/viewer/core/protocol/index.ts";
-import {
-  type RecordingHeader,
-  readRecording,
-} from "../../../src/workbench/core/stream/recording/index.ts";
+import { parseNodeState } from "#viewer/core/protocol/index.ts";
+import { type RecordingHeader, readRecording } from "#workbench/core/stream/recording/index.ts";
 import { type Line, type Run, type Stream, messagesIn } from "./stream.ts";
 
 interface Recording extends RecordingHeader {

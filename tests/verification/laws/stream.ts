@@ -1,18 +1,13 @@
 /** An exporter's stream as a list of decoded messages, which the laws can change and write again. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { ExporterStream } from "../../../src/workbench/core/stream/merge/exporter-stream.ts";
-import {
-  type Message,
-  type StateMessage,
-  decode,
-  encode,
-} from "../../../src/viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { ExporterStream } from "#workbench/core/stream/merge/exporter-stream.ts";
+import { type Message, type StateMessage, decode, encode } from "#viewer/core/protocol/index.ts";
 import {
   LINE,
   type RecordingEntry,
   createLineWriter,
   headerLine,
-} from "../../../src/workbench/core/stream/recording/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
 
 /** A frame, or a change of the connection. */
 export interface Line {

@@ -1,5 +1,5 @@
 /** Which faults "Replication was not checked" excuses: those that only the missing evidence shows. */
-import type { Problem } from "../../../src/viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { Verdict } from "../../support/verdicts.ts";
 
 /** Whether all that is wrong in `fault` needs evidence that `healthy` says it lacks. */

@@ -1,7 +1,7 @@
 /** The judge of the drawn moment notices a picture that breaks its rules. */
 import { expect, it } from "vitest";
-import type { Cluster } from "../../../src/viewer/core/cluster/index.ts";
-import type { Stances } from "../../../src/viewer/core/picture/overlays/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { Stances } from "#viewer/core/picture/overlays/index.ts";
 import { type Screen, judge } from "./judge.ts";
 import { quickStream } from "./quick.ts";
 

@@ -1,6 +1,6 @@
 /** Shows a stream to the page frame by frame, and holds what is drawn against what was true. */
-import type { StagedFrame } from "../../../src/viewer/app/graph/staged-session.ts";
-import { type Cluster, isCandidate, statusOf } from "../../../src/viewer/core/cluster/index.ts";
+import type { StagedFrame } from "#viewer/app/graph/staged-session.ts";
+import { type Cluster, isCandidate, statusOf } from "#viewer/core/cluster/index.ts";
 import { drawnPage } from "../../support/app/drawn-page.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { type Stream, endOf } from "../laws/stream.ts";

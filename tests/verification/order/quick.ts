@@ -2,7 +2,7 @@
  * Writes a random stream in the specification's words, whose elections and writes take a few
  * milliseconds, as real ones do. A seed draws the size, the pace, and what the exporter reports.
  */
-import type { Message } from "../../../src/viewer/core/protocol/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { type SeededRandom, seededRandom } from "../../support/core/seeded-random.ts";
 import { hashOf } from "../faults/views/habits.ts";
 import type { Line, Stream } from "../laws/stream.ts";

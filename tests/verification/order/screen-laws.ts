@@ -1,7 +1,7 @@
 /** The laws of one frame: its header, its sentence and its graph agree, and its votes are true. */
-import type { StagedFrame } from "../../../src/viewer/app/graph/staged-session.ts";
-import { type ClusterNode, isCandidate } from "../../../src/viewer/core/cluster/index.ts";
-import { shortLabel } from "../../../src/workbench/app/ui/controls/index.ts";
+import type { StagedFrame } from "#viewer/app/graph/staged-session.ts";
+import { type ClusterNode, isCandidate } from "#viewer/core/cluster/index.ts";
+import { shortLabel } from "#workbench/app/ui/controls/index.ts";
 import { toldWin } from "../../support/core/wins.ts";
 import type { TrueVotes } from "./true-votes.ts";
 

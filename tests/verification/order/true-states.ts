@@ -1,12 +1,7 @@
 /** Follows the states that a cluster really has, by the changes in its event log. */
-import {
-  type Cluster,
-  type ClusterNode,
-  isLeading,
-  statusOf,
-} from "../../../src/viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../src/viewer/core/event-log/index.ts";
-import { electionKindOf } from "../../../src/viewer/core/protocol/index.ts";
+import { type Cluster, type ClusterNode, isLeading, statusOf } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import { electionKindOf } from "#viewer/core/protocol/index.ts";
 
 export interface TrueState {
   readonly roles: string;

@@ -1,7 +1,7 @@
 /** Follows who really votes for whom and who stands, by the stream's own messages. */
-import type { Cluster } from "../../../src/viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../src/viewer/core/event-log/index.ts";
-import { electionKindOf, preVoteKindOf } from "../../../src/viewer/core/protocol/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import { electionKindOf, preVoteKindOf } from "#viewer/core/protocol/index.ts";
 
 interface TrueVote {
   readonly voter: string;

@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { check } from "../../../server/commands/check.ts";
+import { check } from "#server/commands/check.ts";
 
 /** So many of the 25 bugs must be found in a minute of faults. */
 const WANTED = 20;

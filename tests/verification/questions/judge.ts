@@ -1,14 +1,11 @@
 /** Finds the questions of every replay of a simulated lecture, and holds each against its truth. */
-import { sessionElections } from "../../../src/workbench/app/slow-motion/index.ts";
-import { returnReplayOf, writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
-import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import type { Replay } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
-import {
-  type Question,
-  findQuestions,
-} from "../../../src/workbench/core/history/tell/questions/index.ts";
-import type { EntryId } from "../../../src/workbench/core/stream/replicated-log/index.ts";
+import { sessionElections } from "#workbench/app/slow-motion/index.ts";
+import { returnReplayOf, writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
+import { type Question, findQuestions } from "#workbench/core/history/tell/questions/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 import type { PlayedLecture } from "../faults/lectures/play.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { WARM_UP_MS } from "../faults/views/trace.ts";

@@ -1,7 +1,7 @@
 /** The command line of `npm run verify -- raft`. */
 
 import { parseArgs } from "node:util";
-import { type Result, fail, ok } from "../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import { SMALL_SEARCHES } from "../state-search/bounds.ts";
 
 export interface CheckOptions {

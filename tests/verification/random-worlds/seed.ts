@@ -1,8 +1,8 @@
 /** Checks Raft in one random world. */
 
-import type { RaftVariant } from "../../../src/classroom/core/raft/index.ts";
-import { encodeRun, simplifyRun } from "../../../src/classroom/core/simulation/index.ts";
-import { randomRun } from "../../../src/classroom/core/simulation/search/random-run.ts";
+import type { RaftVariant } from "#classroom/core/raft/index.ts";
+import { encodeRun, simplifyRun } from "#classroom/core/simulation/index.ts";
+import { randomRun } from "#classroom/core/simulation/search/random-run.ts";
 
 export interface SeedResult {
   readonly seed: number;

@@ -1,6 +1,6 @@
 /** Searches small worlds completely, and checks the result. */
 
-import type { RaftVariant } from "../../../src/classroom/core/raft/index.ts";
+import type { RaftVariant } from "#classroom/core/raft/index.ts";
 import { ALL_MILESTONES } from "../state-search/coverage.ts";
 import { LEAST_FIRST } from "../state-search/visit-order.ts";
 import {

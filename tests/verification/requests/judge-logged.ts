@@ -2,17 +2,17 @@
  * Holds the sum of a burst, and what is said of an uncommitted entry or one with two terms, against
  * the true entries.
  */
-import { sumUpBurst } from "../../../src/workbench/app/clicker/burst-step.ts";
-import { StopFinder } from "../../../src/workbench/app/clicker/stops.ts";
-import { logInView } from "../../../src/workbench/app/replicated-log/log-in-view.ts";
-import { findDrawnWrite } from "../../../src/workbench/app/slow-motion/index.ts";
-import { type Session, situationInView } from "../../../src/workbench/app/store/index.ts";
-import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
-import { describeWaitingWrite } from "../../../src/workbench/app/summary/write-summary.ts";
-import { writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { BURST_PAUSE_MS } from "../../../src/workbench/core/history/detect/replicated-log/index.ts";
-import type { EntryId } from "../../../src/workbench/core/stream/replicated-log/index.ts";
+import { sumUpBurst } from "#workbench/app/clicker/burst-step.ts";
+import { StopFinder } from "#workbench/app/clicker/stops.ts";
+import { logInView } from "#workbench/app/replicated-log/log-in-view.ts";
+import { findDrawnWrite } from "#workbench/app/slow-motion/index.ts";
+import { type Session, situationInView } from "#workbench/app/store/index.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import { describeWaitingWrite } from "#workbench/app/summary/write-summary.ts";
+import { writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { BURST_PAUSE_MS } from "#workbench/core/history/detect/replicated-log/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { endOf } from "../laws/stream.ts";
 import type { Judgement } from "./judge.ts";

@@ -1,11 +1,11 @@
 /** Reads what the page says of write requests, and holds it against the simulator's messages. */
-import { lineWithCause } from "../../../src/workbench/app/incidents/alarms/use-explained-line.ts";
-import { requestReplayOf } from "../../../src/workbench/app/slow-motion/index.ts";
-import { SentenceTeller } from "../../../src/workbench/app/summary/sentence-teller.ts";
-import { wordsOf } from "../../../src/workbench/app/summary/wordings.ts";
-import { connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
-import { inWords, instant } from "../../../src/viewer/core/base/index.ts";
-import type { ReplayStep } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
+import { lineWithCause } from "#workbench/app/incidents/alarms/use-explained-line.ts";
+import { requestReplayOf } from "#workbench/app/slow-motion/index.ts";
+import { SentenceTeller } from "#workbench/app/summary/sentence-teller.ts";
+import { wordsOf } from "#workbench/app/summary/wordings.ts";
+import { connectionOf } from "#workbench/app/ui/status/index.ts";
+import { inWords, instant } from "#viewer/core/base/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { STEP_MS, nameOf } from "../faults/simulated-cluster.ts";
 import { endOf } from "../laws/stream.ts";

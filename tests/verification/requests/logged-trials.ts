@@ -1,5 +1,5 @@
 /** Writes, alone and in bursts, to clusters that report their logs, and keeps each entry's truth. */
-import type { Message } from "../../../src/viewer/core/protocol/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { drawLecture } from "../faults/lectures/lecture.ts";
 import { CREATE_SOURCE } from "../faults/lectures/sources.ts";
 import { EPOCH, nameOf } from "../faults/simulated-cluster.ts";

@@ -3,7 +3,7 @@
  * term of the call that brought it. It reports as pfsd's exporter does. Calls take no time, and
  * elections show only as roles.
  */
-import type { Message, NodeReport } from "../../../src/viewer/core/protocol/index.ts";
+import type { Message, NodeReport } from "#viewer/core/protocol/index.ts";
 
 export interface TrueEntry {
   readonly index: number;

@@ -2,8 +2,8 @@
  * Writes to random members of a simulated cluster, and reports it by the specification alone. The
  * simulator's own messages say what each call really carried.
  */
-import type { RaftMessage } from "../../../src/classroom/core/raft/index.ts";
-import type { Message } from "../../../src/viewer/core/protocol/index.ts";
+import type { RaftMessage } from "#classroom/core/raft/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { picker } from "../truth/faults.ts";
 import { drawLecture } from "../faults/lectures/lecture.ts";
 import { nameOf } from "../faults/simulated-cluster.ts";

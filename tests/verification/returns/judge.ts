@@ -2,14 +2,14 @@
  * Reads what the page says of returns, and of the members in the write that each had missed. It holds
  * each claim against what the members really did.
  */
-import { returnReplayOf, writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
-import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
-import { summarize } from "../../../src/workbench/app/summary/summarize.ts";
-import { buildStatusLine, connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
-import { type RaftNode, lastIndex } from "../../../src/classroom/core/raft/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import type { Session } from "../../../src/workbench/app/store/index.ts";
-import { termInRuns } from "../../../src/workbench/core/stream/replicated-log/index.ts";
+import { returnReplayOf, writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import { summarize } from "#workbench/app/summary/summarize.ts";
+import { buildStatusLine, connectionOf } from "#workbench/app/ui/status/index.ts";
+import { type RaftNode, lastIndex } from "#classroom/core/raft/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Session } from "#workbench/app/store/index.ts";
+import { termInRuns } from "#workbench/core/stream/replicated-log/index.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { STEP_MS, nameOf } from "../faults/simulated-cluster.ts";
 import type { HandledCall, Trial } from "./trial.ts";

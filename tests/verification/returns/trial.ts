@@ -1,6 +1,6 @@
 /** Lets members of a simulated cluster go and come back, and notes how each call was really handled. */
-import type { RaftMessage, RaftNode } from "../../../src/classroom/core/raft/index.ts";
-import { inMilliseconds } from "../../../src/classroom/core/simulation/index.ts";
+import type { RaftMessage, RaftNode } from "#classroom/core/raft/index.ts";
+import { inMilliseconds } from "#classroom/core/simulation/index.ts";
 import { drawLecture } from "../faults/lectures/lecture.ts";
 import { CREATE_SOURCE } from "../faults/lectures/sources.ts";
 import { nameOf } from "../faults/simulated-cluster.ts";

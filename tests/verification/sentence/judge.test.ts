@@ -1,7 +1,7 @@
 /** The judge of the sentence must notice words that have outlasted their truth. */
 import { expect, it } from "vitest";
-import { SentenceTeller } from "../../../src/workbench/app/summary/sentence-teller.ts";
-import type { SummarySentence } from "../../../src/workbench/app/summary/summary.text.ts";
+import { SentenceTeller } from "#workbench/app/summary/sentence-teller.ts";
+import type { SummarySentence } from "#workbench/app/summary/summary.text.ts";
 import { judge } from "./judge.ts";
 import { lectureTrial } from "./lectured.ts";
 import { writtenTrial } from "./written.ts";

@@ -1,9 +1,9 @@
 /** Shows a stream to the page, and holds the sentence that stands on it against the truth. */
-import { lineWithCause } from "../../../src/workbench/app/incidents/alarms/use-explained-line.ts";
-import { SentenceTeller } from "../../../src/workbench/app/summary/sentence-teller.ts";
-import { wordsOf } from "../../../src/workbench/app/summary/wordings.ts";
-import { connectionOf } from "../../../src/workbench/app/ui/status/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { lineWithCause } from "#workbench/app/incidents/alarms/use-explained-line.ts";
+import { SentenceTeller } from "#workbench/app/summary/sentence-teller.ts";
+import { wordsOf } from "#workbench/app/summary/wordings.ts";
+import { connectionOf } from "#workbench/app/ui/status/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import type { Stream } from "../laws/stream.ts";
 import { CLAIMS, type Moment } from "./claims.ts";

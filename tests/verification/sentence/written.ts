@@ -2,7 +2,7 @@
  * Writes a random stream in the specification's words, with slow elections and hasty changes of
  * members. It reports everything at once, so the sentence has no excuse for being late.
  */
-import type { Message } from "../../../src/viewer/core/protocol/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { type SeededRandom, seededRandom } from "../../support/core/seeded-random.ts";
 import { hashOf } from "../faults/views/habits.ts";
 import type { Line } from "../laws/stream.ts";

@@ -1,6 +1,6 @@
 /** Holds each slide of a replay against the laws. */
 import { hash } from "node:crypto";
-import type { Replay } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
+import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import type { Offer } from "./offers.ts";
 import { EPOCH } from "./played-demo.ts";
 import { type Page, slidesOf } from "./read-screen.ts";

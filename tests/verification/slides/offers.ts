@@ -1,14 +1,10 @@
 /** Watches a stream as the page does, and lists every replay that the page then offers. */
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { type Stop, StopFinder, isSameWin } from "../../../src/workbench/app/clicker/stops.ts";
-import {
-  replayOf,
-  requestReplayOf,
-  sessionElections,
-} from "../../../src/workbench/app/slow-motion/index.ts";
-import { returnReplayOf, writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
-import { replicatedLogOf } from "../../../src/workbench/app/store/replicated-log.ts";
-import type { Replay } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Stop, StopFinder, isSameWin } from "#workbench/app/clicker/stops.ts";
+import { replayOf, requestReplayOf, sessionElections } from "#workbench/app/slow-motion/index.ts";
+import { returnReplayOf, writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import type { Entry } from "./screen.ts";
 

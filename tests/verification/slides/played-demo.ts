@@ -1,21 +1,21 @@
 /** The demo's own world, exporter and director in virtual time, as `demo --no-chaos` runs them. */
-import { demoSetup, worldWithLeader } from "../../../server/classroom/simulation/cluster-setup.ts";
+import { demoSetup, worldWithLeader } from "#server/classroom/simulation/cluster-setup.ts";
 import {
   demoReporting,
   demoSchedule,
   simulatedStage,
-} from "../../../server/classroom/simulation/simulated-demo.ts";
-import { createSimulationMessages } from "../../../server/classroom/simulation/simulation-exporter.ts";
-import { DemoDirector } from "../../../server/demo/demo-director.ts";
+} from "#server/classroom/simulation/simulated-demo.ts";
+import { createSimulationMessages } from "#server/classroom/simulation/simulation-exporter.ts";
+import { DemoDirector } from "#server/demo/demo-director.ts";
 import {
   type Action,
   type FactListener,
   advance,
   leaderOf,
   worldAfter,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import type { Message } from "../../../src/viewer/core/protocol/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { LOOK_MS, Watcher } from "./offers.ts";
 import { Truth } from "./truth.ts";
 

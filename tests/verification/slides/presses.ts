@@ -2,9 +2,9 @@
  * Presses the demo's buttons. A press is written as its command: `crash`, `freeze:node-2`,
  * `cut-link:node-1:node-3` or `retry:4`. With a `+` in front, it doesn't wait for the cluster to calm.
  */
-import { randomFrom } from "../../../src/viewer/core/base/index.ts";
-import { canRetry, requestsOf } from "../../../src/viewer/core/clients/index.ts";
-import type { DemoCommand } from "../../../src/viewer/core/protocol/index.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
+import { canRetry, requestsOf } from "#viewer/core/clients/index.ts";
+import type { DemoCommand } from "#viewer/core/protocol/index.ts";
 import { type PlayedDemo, SLICE_MS, startDemo } from "./played-demo.ts";
 
 /** Each press comes after a pause of up to a second. */

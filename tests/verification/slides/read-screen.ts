@@ -1,24 +1,20 @@
 /** Reads slides from the composed scene, the log's cells and the clients' requests. */
-import { requestsOf } from "../../../src/viewer/core/clients/index.ts";
-import type { StepArrow } from "../../../src/viewer/core/picture/arrows/index.ts";
-import { createLayout } from "../../../src/viewer/core/picture/layout/index.ts";
-import {
-  INITIAL_CAMERA,
-  createSceneComposer,
-  layOut,
-} from "../../../src/viewer/core/picture/scene/index.ts";
-import { NODE_STATUSES } from "../../../src/viewer/core/picture/theme/index.ts";
-import { momentOf } from "../../../src/workbench/app/graph/moment.ts";
-import { logInView } from "../../../src/workbench/app/replicated-log/log-in-view.ts";
-import type { SlowMotion } from "../../../src/workbench/app/store/index.ts";
-import { reportsInView } from "../../../src/workbench/app/store/slide-in-view.ts";
-import { memberNames } from "../../../src/workbench/app/ui/session-history.ts";
-import type { Replay } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
+import { requestsOf } from "#viewer/core/clients/index.ts";
+import type { StepArrow } from "#viewer/core/picture/arrows/index.ts";
+import { createLayout } from "#viewer/core/picture/layout/index.ts";
+import { INITIAL_CAMERA, createSceneComposer, layOut } from "#viewer/core/picture/scene/index.ts";
+import { NODE_STATUSES } from "#viewer/core/picture/theme/index.ts";
+import { momentOf } from "#workbench/app/graph/moment.ts";
+import { logInView } from "#workbench/app/replicated-log/log-in-view.ts";
+import type { SlowMotion } from "#workbench/app/store/index.ts";
+import { reportsInView } from "#workbench/app/store/slide-in-view.ts";
+import { memberNames } from "#workbench/app/ui/session-history.ts";
+import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   type Question,
   findQuestions,
   wordQuestion,
-} from "../../../src/workbench/core/history/tell/questions/index.ts";
+} from "#workbench/core/history/tell/questions/index.ts";
 import type { fakePage } from "../../support/app/fake-session.ts";
 import type { Arrow, Member, Row, Slide } from "./screen.ts";
 

@@ -1,8 +1,8 @@
 /** Writes the frames of a played demo as a recording, and shows a recording to a watcher. */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import { withMaker } from "../../../src/workbench/core/stream/recording/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { withMaker } from "#workbench/core/stream/recording/index.ts";
 import { EPOCH, type Frame } from "./played-demo.ts";
 import { LOOK_MS, Watcher } from "./offers.ts";
 

@@ -1,5 +1,5 @@
 /** What is on the screen at a step of slow motion, and what follows from it. Members go by name. */
-import type { Question } from "../../../src/workbench/core/history/tell/questions/index.ts";
+import type { Question } from "#workbench/core/history/tell/questions/index.ts";
 
 export interface Cell {
   readonly first: number;

@@ -2,8 +2,8 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findReplay, withSlides } from "../../../src/workbench/app/clicker/chapter-replay.ts";
-import { CHAPTERS } from "../../../src/workbench/app/clicker/chapters.ts";
+import { findReplay, withSlides } from "#workbench/app/clicker/chapter-replay.ts";
+import { CHAPTERS } from "#workbench/app/clicker/chapters.ts";
 import { type Verdict, judgeOffer } from "./judge.ts";
 import type { Offer } from "./offers.ts";
 import type { PlayedDemo } from "./played-demo.ts";

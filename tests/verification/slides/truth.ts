@@ -4,8 +4,8 @@ import {
   type Host,
   type World,
   heldLog,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { entryOf } from "../../../src/viewer/core/base/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import { type Member, isEntry, isVoid } from "./screen.ts";
 
 interface TrueState {

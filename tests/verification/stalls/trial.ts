@@ -1,15 +1,15 @@
 /** The law: a page that stalls ends with the same cards as one that doesn't. */
 import { readdirSync } from "node:fs";
-import { ClusterConnection } from "../../../src/workbench/app/sources/cluster-source.ts";
-import { sessionHistory } from "../../../src/workbench/app/store/index.ts";
-import { SourceClock } from "../../../src/workbench/app/store/source-clock.ts";
-import { entryOf } from "../../../src/viewer/core/base/index.ts";
-import { randomFrom } from "../../../src/viewer/core/base/random.ts";
+import { ClusterConnection } from "#workbench/app/sources/cluster-source.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { SourceClock } from "#workbench/app/store/source-clock.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
+import { randomFrom } from "#viewer/core/base/random.ts";
 import {
   type Incident,
   type Leadership,
   isProblem,
-} from "../../../src/workbench/core/history/detect/incidents/index.ts";
+} from "#workbench/core/history/detect/incidents/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { readMessages } from "../../support/pfsd-runs.ts";
 import { type Host, type Stall, StallingBrowser } from "./stalling-browser.ts";

@@ -1,6 +1,6 @@
 /** The small worlds that are searched completely, with their expected sizes. */
 
-import type { RaftVariant } from "../../../src/classroom/core/raft/index.ts";
+import type { RaftVariant } from "#classroom/core/raft/index.ts";
 import type { Milestone } from "./coverage.ts";
 import type { Bounds } from "./small-world.ts";
 

@@ -1,11 +1,6 @@
 /** Events that must happen somewhere in the small world, so that the checks are not vacuous. */
 
-import {
-  NOBODY,
-  type RaftNode,
-  lastIndex,
-  lastTerm,
-} from "../../../src/classroom/core/raft/index.ts";
+import { NOBODY, type RaftNode, lastIndex, lastTerm } from "#classroom/core/raft/index.ts";
 import type { SmallWorld } from "./small-shape.ts";
 import type { Move, MoveResult } from "./small-world.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { FaultId } from "../../../src/classroom/core/raft/index.ts";
+import type { FaultId } from "#classroom/core/raft/index.ts";
 import { explore } from "./explore.ts";
 import { ALL_MILESTONES } from "./coverage.ts";
 import { SMALL_SEARCHES, TWO_LEADERS, impossibleIn } from "./bounds.ts";

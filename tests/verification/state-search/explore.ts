@@ -1,7 +1,7 @@
 /** Visits every world that can be reached within the bounds, and checks each. */
 
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
-import type { SimulatedViolation } from "../../../src/classroom/core/invariants/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import type { SimulatedViolation } from "#classroom/core/invariants/index.ts";
 import { StateGraph, type PlayedPath } from "./state-graph.ts";
 import { BitSet } from "./bit-sets.ts";
 import { ALL_MILESTONES, type Milestone } from "./coverage.ts";

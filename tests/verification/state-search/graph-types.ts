@@ -1,6 +1,6 @@
 /** The graph of small worlds, as data. */
 
-import type { SimulatedViolation } from "../../../src/classroom/core/invariants/index.ts";
+import type { SimulatedViolation } from "#classroom/core/invariants/index.ts";
 import type { SmallWorld } from "./small-shape.ts";
 import type { Move } from "./small-world.ts";
 

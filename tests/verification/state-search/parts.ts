@@ -3,10 +3,10 @@
  * only a few different ones.
  */
 
-import type { CheckHistory } from "../../../src/classroom/core/invariants/history.ts";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
-import type { RaftMessage } from "../../../src/classroom/core/raft/index.ts";
-import type { CheckedNode } from "../../../src/classroom/core/invariants/index.ts";
+import type { CheckHistory } from "#classroom/core/invariants/history.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import type { RaftMessage } from "#classroom/core/raft/index.ts";
+import type { CheckedNode } from "#classroom/core/invariants/index.ts";
 import { mirroredHistory, mirroredMessage, mirroredSeen } from "./symmetry-reduction.ts";
 
 /** Equal nodes are the same object, and have one number, counted from 0. */

@@ -3,8 +3,8 @@
  * any time, repeatedly or never. So delays, losses and duplicates need no moves of their own.
  */
 
-import { hasBecomeLeader } from "../../../src/classroom/core/invariants/checked-step.ts";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import { hasBecomeLeader } from "#classroom/core/invariants/checked-step.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import {
   type FaultId,
   type StepInput,
@@ -15,12 +15,12 @@ import {
   type StepOutput,
   type RaftNode,
   optionsFor,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import {
   INVARIANTS,
   type SimulatedViolation,
   checkStep,
-} from "../../../src/classroom/core/invariants/index.ts";
+} from "#classroom/core/invariants/index.ts";
 import { ENDLESS_INFLIGHT, NEVER_TICKS, nodeOf } from "./timeless.ts";
 import type { SmallWorld } from "./small-shape.ts";
 import type { Transitions } from "./transitions.ts";

@@ -1,7 +1,7 @@
 /** Recognises messages that can no longer have any effect. */
 
-import type { AppendEntries, Heartbeat } from "../../../src/classroom/core/raft/messages.ts";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
+import type { AppendEntries, Heartbeat } from "#classroom/core/raft/messages.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import {
   type RaftMessage,
   NOBODY,
@@ -9,7 +9,7 @@ import {
   type RaftRole,
   lastIndex,
   termAt,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import type { SmallWorld } from "./small-shape.ts";
 import type { Bounds } from "./small-world.ts";
 import { nodeOf } from "./timeless.ts";

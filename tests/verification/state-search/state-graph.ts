@@ -4,13 +4,13 @@
  * is taken with.
  */
 
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
 import { ALL_MILESTONES, type Milestone, milestonesOf } from "./coverage.ts";
 import { mirroredId } from "./symmetry-reduction.ts";
 import type { GraphVertex, GraphEdge } from "./graph-types.ts";
 import type { SmallWorld } from "./small-shape.ts";
-import type { SimulatedViolation } from "../../../src/classroom/core/invariants/index.ts";
+import type { SimulatedViolation } from "#classroom/core/invariants/index.ts";
 import type { BitSet } from "./bit-sets.ts";
 import { type Bounds, type Move, firstWorld, applyMove, movesOf } from "./small-world.ts";
 import { isStale } from "./stale-messages.ts";

@@ -3,15 +3,10 @@
  * world and the same one with the two ids swapped count as one.
  */
 
-import type { CheckHistory } from "../../../src/classroom/core/invariants/history.ts";
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
-import type {
-  Disk,
-  RaftMessage,
-  NodeId,
-  RaftNode,
-} from "../../../src/classroom/core/raft/index.ts";
-import type { CheckedNode } from "../../../src/classroom/core/invariants/index.ts";
+import type { CheckHistory } from "#classroom/core/invariants/history.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import type { Disk, RaftMessage, NodeId, RaftNode } from "#classroom/core/raft/index.ts";
+import type { CheckedNode } from "#classroom/core/invariants/index.ts";
 
 export function mirroredId(id: NodeId): NodeId {
   if (id === 2) return 3;

@@ -1,8 +1,8 @@
 /** Removes timers, random state and other data that no decision depends on in the small world. */
 
-import { requireValue } from "../../../src/viewer/core/base/index.ts";
-import { NOBODY, type RaftNode } from "../../../src/classroom/core/raft/index.ts";
-import type { CheckedNode } from "../../../src/classroom/core/invariants/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { NOBODY, type RaftNode } from "#classroom/core/raft/index.ts";
+import type { CheckedNode } from "#classroom/core/invariants/index.ts";
 
 /** The election timer never runs out by itself. */
 export const NEVER_TICKS = 1_000_000;

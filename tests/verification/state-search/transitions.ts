@@ -3,7 +3,7 @@
  * receive the same few messages.
  */
 
-import type { CheckHistory } from "../../../src/classroom/core/invariants/history.ts";
+import type { CheckHistory } from "#classroom/core/invariants/history.ts";
 import {
   type StepInput,
   type NodeId,
@@ -15,13 +15,13 @@ import {
   restartNode,
   step,
   applyWrite,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import {
   type CheckedNode,
   type CheckedStep,
   emptyHistory,
   recordStep,
-} from "../../../src/classroom/core/invariants/index.ts";
+} from "#classroom/core/invariants/index.ts";
 import { type NumberedHistory, type NumberedNode, InternedParts } from "./parts.ts";
 import { nodeOf, withoutTimers } from "./timeless.ts";
 

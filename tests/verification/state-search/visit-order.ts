@@ -1,6 +1,6 @@
 /** The order in which the states of the small world are visited. */
 
-import type { CheckedNode } from "../../../src/classroom/core/invariants/index.ts";
+import type { CheckedNode } from "#classroom/core/invariants/index.ts";
 import type { PriorityOf } from "./states.ts";
 import { nodeOf } from "./timeless.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { judge, stepMistakes } from "./judge.ts";
 import { type Trial, trialOf } from "./trial.ts";
 

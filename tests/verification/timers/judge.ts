@@ -1,10 +1,10 @@
 /** Holds the rings, the words for overdue heartbeats and the timer's step against the truth. */
-import { sessionElections } from "../../../src/workbench/app/slow-motion/index.ts";
-import { describeHeartbeats } from "../../../src/workbench/app/summary/heartbeat-summary.ts";
-import { summaryText } from "../../../src/workbench/app/summary/summary.text.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import type { ReplayStep } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
-import { findOverdueHeartbeats } from "../../../src/viewer/core/picture/scene/overdue-heartbeats.ts";
+import { sessionElections } from "#workbench/app/slow-motion/index.ts";
+import { describeHeartbeats } from "#workbench/app/summary/heartbeat-summary.ts";
+import { summaryText } from "#workbench/app/summary/summary.text.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import { findOverdueHeartbeats } from "#viewer/core/picture/scene/overdue-heartbeats.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import type { Trial } from "./trial.ts";
 

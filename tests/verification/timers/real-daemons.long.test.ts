@@ -1,7 +1,7 @@
 /** Real pfsd daemons stand for election only in the marked stretch of their rings. */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { instant } from "../../../src/viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { readRun } from "../../support/server/exporter-runs.ts";
 

@@ -1,7 +1,7 @@
 /** Gives a simulated lecture, and notes what really happened to each member's election timer. */
-import { inMilliseconds } from "../../../src/classroom/core/simulation/index.ts";
-import { entryOf } from "../../../src/viewer/core/base/index.ts";
-import type { Message, NodeReport, TimeoutRange } from "../../../src/viewer/core/protocol/index.ts";
+import { inMilliseconds } from "#classroom/core/simulation/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
+import type { Message, NodeReport, TimeoutRange } from "#viewer/core/protocol/index.ts";
 import { drawLecture } from "../faults/lectures/lecture.ts";
 import { CREATE_SOURCE } from "../faults/lectures/sources.ts";
 import { nameOf } from "../faults/simulated-cluster.ts";

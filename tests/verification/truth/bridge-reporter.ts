@@ -3,8 +3,8 @@ import {
   type FactsReporter,
   createFactsReporter,
   stateMessageOf,
-} from "../../../server/diagnosis/bridge/bridge-messages.ts";
-import type { ClusterFacts } from "../../../server/diagnosis/bridge/cluster-facts.ts";
+} from "#server/diagnosis/bridge/bridge-messages.ts";
+import type { ClusterFacts } from "#server/diagnosis/bridge/cluster-facts.ts";
 import type { Page } from "./page.ts";
 
 export class BridgeReporter {

@@ -1,5 +1,5 @@
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
-import type { World } from "../../../src/classroom/core/simulation/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
+import type { World } from "#classroom/core/simulation/index.ts";
 
 /** Sees a simulated cluster as a real observer would, and tells the page. */
 export interface ClusterObserver {

@@ -1,6 +1,6 @@
 /** Remembers when nodes last heard each other: others notice a broken connection late. */
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
-import type { World } from "../../../src/classroom/core/simulation/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
+import type { World } from "#classroom/core/simulation/index.ts";
 import { LAST_NODE } from "./faults.ts";
 import { canSend, canTalk, hasEnded } from "./truth.ts";
 

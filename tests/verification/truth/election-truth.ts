@@ -1,12 +1,12 @@
 /** What the members really did in each term, and which sentences of a replay contradict it. */
-import { entryOf } from "../../../src/viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type {
   ElectionReplay,
   ReplayStep,
-} from "../../../src/workbench/core/history/tell/election-replay/index.ts";
-import type { Message } from "../../../src/viewer/core/protocol/index.ts";
-import { lastIndex, lastTerm } from "../../../src/classroom/core/raft/index.ts";
-import type { FactListener } from "../../../src/classroom/core/simulation/index.ts";
+} from "#workbench/core/history/tell/election-replay/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
+import { lastIndex, lastTerm } from "#classroom/core/raft/index.ts";
+import type { FactListener } from "#classroom/core/simulation/index.ts";
 
 interface TermTruth {
   /** By voter: whom it chose, or nobody. */

@@ -1,11 +1,11 @@
 /** Shows the page what the etcd bridge makes of its members' answers, also slow or stale ones. */
-import { lastRepliesIn } from "../../../server/diagnosis/bridge/etcd/last-replies.ts";
-import { memberFactsOf } from "../../../server/diagnosis/bridge/etcd/member-facts.ts";
-import { bestInformed } from "../../../server/diagnosis/bridge/etcd/member-listing.ts";
-import type { MemberReport } from "../../../server/diagnosis/bridge/etcd/member-report.ts";
-import { areMetricsDue } from "../../../server/diagnosis/bridge/etcd/metrics-reader.ts";
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
-import { type Host, type World, hostOf } from "../../../src/classroom/core/simulation/index.ts";
+import { lastRepliesIn } from "#server/diagnosis/bridge/etcd/last-replies.ts";
+import { memberFactsOf } from "#server/diagnosis/bridge/etcd/member-facts.ts";
+import { bestInformed } from "#server/diagnosis/bridge/etcd/member-listing.ts";
+import type { MemberReport } from "#server/diagnosis/bridge/etcd/member-report.ts";
+import { areMetricsDue } from "#server/diagnosis/bridge/etcd/metrics-reader.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
+import { type Host, type World, hostOf } from "#classroom/core/simulation/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";

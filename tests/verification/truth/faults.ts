@@ -1,7 +1,7 @@
 /** Random faults for a cluster: long enough that an observer must notice, with pauses between. */
-import { randomFrom } from "../../../src/viewer/core/base/index.ts";
-import type { NodeChange, NodeId } from "../../../src/classroom/core/raft/index.ts";
-import type { Action } from "../../../src/classroom/core/simulation/index.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
+import type { NodeChange, NodeId } from "#classroom/core/raft/index.ts";
+import type { Action } from "#classroom/core/simulation/index.ts";
 
 export interface TimedFault {
   readonly atMs: number;

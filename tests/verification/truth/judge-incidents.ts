@@ -1,5 +1,5 @@
 /** Holds the page's times without a leader beside the true past: their lengths and winners. */
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
 import { type Statement, isLeaderless } from "./judge.ts";
 import { idOf } from "./node-name.ts";
 import type { LeaderlessClaim } from "./page.ts";

@@ -1,18 +1,11 @@
 /** Judges the replay of every entry in random runs, and shows that the judge finds false steps. */
 import { expect, test } from "vitest";
-import { writeReplayOf } from "../../../src/workbench/app/slow-motion/writes.ts";
-import {
-  ClusterReporter,
-  inMilliseconds,
-  replay,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { randomRun } from "../../../src/classroom/core/simulation/search/random-run.ts";
-import { instant } from "../../../src/viewer/core/base/index.ts";
-import type {
-  ReplayStep,
-  WriteView,
-} from "../../../src/workbench/core/history/tell/election-replay/index.ts";
-import { encode } from "../../../src/viewer/core/protocol/index.ts";
+import { writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import { ClusterReporter, inMilliseconds, replay } from "#classroom/core/simulation/index.ts";
+import { randomRun } from "#classroom/core/simulation/search/random-run.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { ReplayStep, WriteView } from "#workbench/core/history/tell/election-replay/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { shortOrLong } from "../../support/core/long.ts";
 import { WriteTruth, judgeWriteSteps } from "./judge-write-steps.ts";

@@ -1,12 +1,9 @@
 /** Holds the steps of a write's replay, as data, against what happened in the simulator. */
-import type { NodeId, RaftNode } from "../../../src/classroom/core/raft/index.ts";
-import { type FactListener, inMilliseconds } from "../../../src/classroom/core/simulation/index.ts";
-import type { Instant } from "../../../src/viewer/core/base/index.ts";
-import type {
-  WriteReplay,
-  WriteView,
-} from "../../../src/workbench/core/history/tell/election-replay/index.ts";
-import type { EntryId } from "../../../src/workbench/core/stream/replicated-log/index.ts";
+import type { NodeId, RaftNode } from "#classroom/core/raft/index.ts";
+import { type FactListener, inMilliseconds } from "#classroom/core/simulation/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { WriteReplay, WriteView } from "#workbench/core/history/tell/election-replay/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 
 /** Times are the world's milliseconds. */
 interface TrueEntry extends EntryId {

@@ -1,5 +1,5 @@
 /** Holds the page's claims beside the truth, and measures for how long a claim was false. */
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
 import { idOf } from "./node-name.ts";
 import type { Claims } from "./page.ts";
 import type { Truth } from "./truth.ts";

@@ -1,9 +1,9 @@
 /** Shows the page what the NATS bridge makes of its servers' answers; some ports are closed. */
-import { createNatsCluster } from "../../../server/diagnosis/bridge/nats/nats-cluster.ts";
-import { peerOf } from "../../../server/diagnosis/bridge/nats/nats-responses.ts";
-import type { NatsServer } from "../../../server/diagnosis/bridge/nats/server.ts";
-import { NOBODY, type NodeId } from "../../../src/classroom/core/raft/index.ts";
-import { type World, hostOf } from "../../../src/classroom/core/simulation/index.ts";
+import { createNatsCluster } from "#server/diagnosis/bridge/nats/nats-cluster.ts";
+import { peerOf } from "#server/diagnosis/bridge/nats/nats-responses.ts";
+import type { NatsServer } from "#server/diagnosis/bridge/nats/server.ts";
+import { NOBODY, type NodeId } from "#classroom/core/raft/index.ts";
+import { type World, hostOf } from "#classroom/core/simulation/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";

@@ -1,5 +1,5 @@
 /** Names the simulated nodes. Each name is one string, which maps find faster than a new one. */
-import { NOBODY, type NodeId } from "../../../src/classroom/core/raft/index.ts";
+import { NOBODY, type NodeId } from "#classroom/core/raft/index.ts";
 
 const names: string[] = [];
 

@@ -1,5 +1,5 @@
 /** The kinds of observer that stand between a cluster and the page. */
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { type EtcdPorts, EtcdView } from "./etcd-view.ts";
 import type { Pick } from "./faults.ts";

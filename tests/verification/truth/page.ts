@@ -1,22 +1,19 @@
 /** The page without its picture: it receives messages as in the browser, and makes its claims. */
-import { EventLogHistory } from "../../../src/workbench/core/history/intake/index.ts";
-import { type Instant, instant, ok } from "../../../src/viewer/core/base/index.ts";
-import { episodesOf } from "../../../src/workbench/core/history/explain/index.ts";
-import {
-  episodeSentence,
-  incidentRow,
-} from "../../../src/workbench/core/history/tell/cards/index.ts";
-import type { Incident } from "../../../src/workbench/core/history/detect/incidents/index.ts";
-import { silenceLimits } from "../../../src/workbench/core/stream/failure-detector/index.ts";
-import type { Source } from "../../../src/workbench/app/sources/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import { type Instant, instant, ok } from "#viewer/core/base/index.ts";
+import { episodesOf } from "#workbench/core/history/explain/index.ts";
+import { episodeSentence, incidentRow } from "#workbench/core/history/tell/cards/index.ts";
+import type { Incident } from "#workbench/core/history/detect/incidents/index.ts";
+import { silenceLimits } from "#workbench/core/stream/failure-detector/index.ts";
+import type { Source } from "#workbench/app/sources/index.ts";
 import {
   type Assessment,
   type ClusterNode,
   assess,
   isTakingPart,
-} from "../../../src/viewer/core/cluster/index.ts";
-import type { Message } from "../../../src/viewer/core/protocol/index.ts";
-import { createEventLog } from "../../../src/viewer/core/event-log/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import {
   type Session,
   type AppStore,
@@ -24,10 +21,10 @@ import {
   idleSince,
   lastConfirmation,
   Attachments,
-} from "../../../src/workbench/app/store/index.ts";
-import { combineSlices } from "../../../src/workbench/app/store/app-store.ts";
+} from "#workbench/app/store/index.ts";
+import { combineSlices } from "#workbench/app/store/app-store.ts";
 import { createFakeStore } from "../../support/app/fake-store.ts";
-import { Inbox } from "../../../src/workbench/app/store/inbox.ts";
+import { Inbox } from "#workbench/app/store/inbox.ts";
 import { ANY_NUMBER, anyWin } from "../../support/core/wins.ts";
 
 /** What the page says at an instant; undefined while it dates that to an earlier message. */

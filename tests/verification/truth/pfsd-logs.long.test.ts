@@ -1,11 +1,8 @@
 /** Holds the rebuilt logs against the entries that real pfsd daemons had on their disks. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { instant, requireValue } from "../../../src/viewer/core/base/index.ts";
-import {
-  type MemberMoment,
-  cellAt,
-} from "../../../src/workbench/core/stream/replicated-log/index.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
+import { type MemberMoment, cellAt } from "#workbench/core/stream/replicated-log/index.ts";
 import { watchLog } from "../../support/app/watched-log.ts";
 import { mergeRun } from "../../support/pfsd-runs.ts";
 

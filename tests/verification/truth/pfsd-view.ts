@@ -1,7 +1,7 @@
 /** Sends the page one node's view, as pfsd's exporter does, with the habits of its builds. */
-import { NOBODY, type NodeId } from "../../../src/classroom/core/raft/index.ts";
-import { type Host, type World, hostOf } from "../../../src/classroom/core/simulation/index.ts";
-import type { Message, NodeReport } from "../../../src/viewer/core/protocol/index.ts";
+import { NOBODY, type NodeId } from "#classroom/core/raft/index.ts";
+import { type Host, type World, hostOf } from "#classroom/core/simulation/index.ts";
+import type { Message, NodeReport } from "#viewer/core/protocol/index.ts";
 import { nameOf } from "./node-name.ts";
 import type { Page } from "./page.ts";
 import { canSend, canTalk } from "./truth.ts";

@@ -1,9 +1,9 @@
 /** Shows the page what the RabbitMQ bridge makes of the answers of some nodes. */
-import { buildRabbitMemberFacts } from "../../../server/diagnosis/bridge/rabbitmq/member-facts.ts";
-import type { QueueView } from "../../../server/diagnosis/bridge/rabbitmq/queue-client.ts";
-import { compareViews } from "../../../server/diagnosis/bridge/rabbitmq/cluster-view.ts";
-import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
-import { type World, hostOf } from "../../../src/classroom/core/simulation/index.ts";
+import { buildRabbitMemberFacts } from "#server/diagnosis/bridge/rabbitmq/member-facts.ts";
+import type { QueueView } from "#server/diagnosis/bridge/rabbitmq/queue-client.ts";
+import { compareViews } from "#server/diagnosis/bridge/rabbitmq/cluster-view.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
+import { type World, hostOf } from "#classroom/core/simulation/index.ts";
 import { BridgeReporter } from "./bridge-reporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import { Contacts } from "./contacts.ts";

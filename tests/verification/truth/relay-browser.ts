@@ -1,13 +1,13 @@
 /** Connects the page's real live source to a relay in memory. */
-import type { RelayHub } from "../../../server/relay/relay-hub.ts";
-import { PACKET_FORMAT } from "../../../server/relay/stream-format.ts";
-import type { Source } from "../../../src/workbench/app/sources/index.ts";
-import { liveSource, type Close } from "../../../src/viewer/app/socket/index.ts";
-import { OwnDelay } from "../../../src/viewer/core/base/index.ts";
-import { RELAY_PARAMETER, type StreamPosition } from "../../../src/viewer/core/relay/index.ts";
+import type { RelayHub } from "#server/relay/relay-hub.ts";
+import { PACKET_FORMAT } from "#server/relay/stream-format.ts";
+import type { Source } from "#workbench/app/sources/index.ts";
+import { liveSource, type Close } from "#viewer/app/socket/index.ts";
+import { OwnDelay } from "#viewer/core/base/index.ts";
+import { RELAY_PARAMETER, type StreamPosition } from "#viewer/core/relay/index.ts";
 import type { WorldClock } from "./world-clock.ts";
-import { RelayedSocket } from "../../../src/viewer/app/socket/relayed-socket.ts";
-import type { SocketHandlers } from "../../../src/viewer/app/socket/environment.ts";
+import { RelayedSocket } from "#viewer/app/socket/relayed-socket.ts";
+import type { SocketHandlers } from "#viewer/app/socket/environment.ts";
 
 const nothing = (): void => undefined;
 

@@ -1,11 +1,11 @@
 /** An exporter that sees every node and link, behind the real relay: its stream ends, and may restart. */
-import type { ExporterHandlers } from "../../../server/exporter/exporter-client.ts";
-import { RelayFeed } from "../../../server/relay/feed.ts";
-import { RelayHub } from "../../../server/relay/relay-hub.ts";
-import { createRelayLog } from "../../../server/relay/relay-log.ts";
-import { Upstream } from "../../../server/relay/upstream.ts";
-import { type Message, encode } from "../../../src/viewer/core/protocol/index.ts";
-import { ClusterReporter, type World } from "../../../src/classroom/core/simulation/index.ts";
+import type { ExporterHandlers } from "#server/exporter/exporter-client.ts";
+import { RelayFeed } from "#server/relay/feed.ts";
+import { RelayHub } from "#server/relay/relay-hub.ts";
+import { createRelayLog } from "#server/relay/relay-log.ts";
+import { Upstream } from "#server/relay/upstream.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
+import { ClusterReporter, type World } from "#classroom/core/simulation/index.ts";
 import { brokenEnd } from "../../support/relay/simulated-exporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import type { Page } from "./page.ts";

@@ -1,29 +1,29 @@
 /** Holds the rebuilt logs against the simulator's real ones, in random runs with every kind of fault. */
 import { expect, it } from "vitest";
-import { instant, randomFrom } from "../../../src/viewer/core/base/index.ts";
-import type { EntryName } from "../../../src/viewer/core/protocol/index.ts";
+import { instant, randomFrom } from "#viewer/core/base/index.ts";
+import type { EntryName } from "#viewer/core/protocol/index.ts";
 import {
   type EntryId,
   type MemberLog,
   type ReplicatedLogs,
   cellAt,
   nameIn,
-} from "../../../src/workbench/core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 import {
   type LogEntry,
   type RaftNode,
   entryAt,
   lastIndex,
   termAt,
-} from "../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import {
   ClusterReporter,
   type Run,
   type World,
   heldLog,
   replay,
-} from "../../../src/classroom/core/simulation/index.ts";
-import { randomRun } from "../../../src/classroom/core/simulation/search/random-run.ts";
+} from "#classroom/core/simulation/index.ts";
+import { randomRun } from "#classroom/core/simulation/search/random-run.ts";
 import { watchLog } from "../../support/app/watched-log.ts";
 import { shortOrLong } from "../../support/core/long.ts";
 

@@ -5,10 +5,10 @@ import { replaysIn } from "../../support/app/exporter-runs.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { shortOrLong } from "../../support/core/long.ts";
 import { readRun } from "../../support/server/exporter-runs.ts";
-import { instant, randomFrom } from "../../../src/viewer/core/base/index.ts";
-import type { ReplayStep } from "../../../src/workbench/core/history/tell/election-replay/index.ts";
-import { statusOf } from "../../../src/viewer/core/cluster/index.ts";
-import { FrameDecoder, encode, isVoteGranted } from "../../../src/viewer/core/protocol/index.ts";
+import { instant, randomFrom } from "#viewer/core/base/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import { statusOf } from "#viewer/core/cluster/index.ts";
+import { FrameDecoder, encode, isVoteGranted } from "#viewer/core/protocol/index.ts";
 import {
   ClusterReporter,
   type FactListener,
@@ -18,7 +18,7 @@ import {
   createWorld,
   milliseconds,
   setupOf,
-} from "../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { ElectionTruth } from "./election-truth.ts";
 import { randomFaults } from "./faults.ts";
 

@@ -1,11 +1,6 @@
 /** Computes what is true of a simulated cluster: the page's claims are held beside it. */
-import { type NodeId, lastIndex, lastTerm } from "../../../src/classroom/core/raft/index.ts";
-import {
-  type Host,
-  type World,
-  hostOf,
-  isCut,
-} from "../../../src/classroom/core/simulation/index.ts";
+import { type NodeId, lastIndex, lastTerm } from "#classroom/core/raft/index.ts";
+import { type Host, type World, hostOf, isCut } from "#classroom/core/simulation/index.ts";
 
 /** Nodes that take part. */
 interface Side {

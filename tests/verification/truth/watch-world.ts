@@ -11,7 +11,7 @@ import {
   milliseconds,
   seconds,
   setupOf,
-} from "../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { picker, randomFaults } from "./faults.ts";
 import { judge } from "./judge.ts";
 import { type Past, judgedIncident } from "./judge-incidents.ts";

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { rootCertificates } from "node:tls";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { folderOf } from "../../../../tests/support/server/temporary.ts";
-import { runCommand } from "../../../../tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
 import { readCredentials } from "./credentials.ts";
 
 describe("user and password", () => {

@@ -2,8 +2,8 @@
 import { X509Certificate, createPrivateKey } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
-import { decodeText } from "../../../../src/workbench/core/inputs/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
+import { decodeText } from "#workbench/core/inputs/index.ts";
 import type { TlsKeys } from "./http-client.ts";
 
 export interface CredentialFlags extends TlsFlags {

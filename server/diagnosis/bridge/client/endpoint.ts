@@ -1,5 +1,5 @@
 /** Reads the address of a server as a user writes it: a URL, or host and port. */
-import { type Result, fail, ok, trimAddress } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok, trimAddress } from "#viewer/core/base/index.ts";
 import { hideSecrets, listedAddresses } from "../../../http/address.ts";
 import type { TlsFlags } from "./credentials.ts";
 

@@ -1,6 +1,6 @@
 /** Why a request failed: a few words that fit beside a node, and a kind for code to act on. */
-import { displayText } from "../../../../src/viewer/core/base/index.ts";
-import type { LinkFault } from "../../../../src/viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { LinkFault } from "#viewer/core/protocol/index.ts";
 
 export interface RequestFailure {
   readonly text: string;

@@ -1,6 +1,6 @@
 import { type AddressInfo, type Socket, createServer } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { type FakeGrpc, fakeGrpc } from "../../../../tests/support/bridge/fake-grpc.ts";
+import { type FakeGrpc, fakeGrpc } from "#tests/support/bridge/fake-grpc.ts";
 import { type GrpcClient, createGrpcClient } from "./grpc-client.ts";
 
 const PATH = "/package.Service/Method";

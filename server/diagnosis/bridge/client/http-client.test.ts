@@ -3,7 +3,7 @@ import { type AddressInfo, createServer as createRawServer } from "node:net";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type HttpClient, createHttpClient } from "./http-client.ts";
-import { startRefusingServer } from "../../../../tests/support/server/refusing-server.ts";
+import { startRefusingServer } from "#tests/support/server/refusing-server.ts";
 import { CONNECTION_REFUSED, failureOf } from "./failure.ts";
 
 interface Served {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { CONNECTION_REFUSED, NO_ANSWER, type RequestFailure } from "./failure.ts";
 import { SILENT_AFTER_MS, createByteBudget, createSingleRequest } from "./pacing.ts";
 

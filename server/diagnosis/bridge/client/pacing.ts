@@ -1,5 +1,5 @@
 /** Limits the requests to a member: one at a time, for a limited time, within a byte budget. */
-import { type Result, copyString } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, copyString } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import { NO_ANSWER, type RequestFailure } from "./failure.ts";
 

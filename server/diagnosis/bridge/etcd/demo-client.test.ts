@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { fakeGrpc } from "../../../../tests/support/bridge/fake-grpc.ts";
+import { fakeGrpc } from "#tests/support/bridge/fake-grpc.ts";
 import { createDemoClient } from "./demo-client.ts";
 
 test.each([

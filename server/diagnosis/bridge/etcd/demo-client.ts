@@ -1,10 +1,10 @@
 /** The client for a member of the cluster that `demo --etcd` has started itself. */
-import { type Result, displayText, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, ok } from "#viewer/core/base/index.ts";
 import type { RpcFailure, MemberClient, StoredRange } from "../../../real-etcd/member-client.ts";
 import { MAX_TEXT_LENGTH } from "../client/failure.ts";
 import { type GrpcClient, type GrpcReply, createGrpcClient } from "../client/grpc-client.ts";
 import { REQUEST_TIMEOUT_MS, createHttpClient } from "../client/http-client.ts";
-import { validate } from "../../../../src/viewer/core/base/schemas.ts";
+import { validate } from "#viewer/core/base/schemas.ts";
 import { rangeRequest, readRange, readTransaction, transactionRequest } from "./demo-store.ts";
 import { decodeMessage, encodeMessage } from "./etcd-messages.ts";
 import { grpcRefusal } from "./etcd-refusal.ts";

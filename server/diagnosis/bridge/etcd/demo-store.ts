@@ -1,6 +1,6 @@
 /** The requests and answers of etcd's key-value API that the demo uses. Bytes are in Base64. */
 import * as v from "valibot";
-import { displayText, maskField } from "../../../../src/viewer/core/base/index.ts";
+import { displayText, maskField } from "#viewer/core/base/index.ts";
 import type {
   GuardedWrite,
   KeyRange,
@@ -14,7 +14,7 @@ import {
   objectWith,
   validItems,
   validate,
-} from "../../../../src/viewer/core/base/schemas.ts";
+} from "#viewer/core/base/schemas.ts";
 
 const PAIRS_LIMIT = 1_000;
 const VALUE_LENGTH = 60;

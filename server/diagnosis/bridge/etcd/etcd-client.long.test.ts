@@ -2,12 +2,7 @@ import { type Server, createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type EtcdClient, createEtcdClient, maySendPassword } from "./etcd-client.ts";
-import {
-  type FakeMember,
-  STATUS,
-  fakeMember,
-  joinFakes,
-} from "../../../../tests/support/bridge/fake-etcd.ts";
+import { type FakeMember, STATUS, fakeMember, joinFakes } from "#tests/support/bridge/fake-etcd.ts";
 
 const ID = 0xbdae9bbc11dd3901n;
 

@@ -1,5 +1,5 @@
 /** The client for one address of an etcd: its HTTP pages, its API and its errors. */
-import { type Result, fail, ok, parseJson } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok, parseJson } from "#viewer/core/base/index.ts";
 import type { EndpointKind } from "../client/endpoint.ts";
 import { createGrpcClient } from "../client/grpc-client.ts";
 import {

@@ -1,5 +1,5 @@
 /** Reads a member's peer traffic and its counters of slowness from etcd's `/metrics`. */
-import { definedFields, validate } from "../../../../src/viewer/core/base/schemas.ts";
+import { definedFields, validate } from "#viewer/core/base/schemas.ts";
 import type { SlownessCounters } from "../cluster-facts.ts";
 import { HEX_ID } from "./etcd-responses.ts";
 

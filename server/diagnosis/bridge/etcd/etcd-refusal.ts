@@ -1,6 +1,6 @@
 /** Describes in a few words why etcd refused a request, and detects that it wants a login. */
 import * as v from "valibot";
-import { displayText, parseJson } from "../../../../src/viewer/core/base/index.ts";
+import { displayText, parseJson } from "#viewer/core/base/index.ts";
 import {
   CONNECTION_LOST,
   MAX_TEXT_LENGTH,
@@ -11,7 +11,7 @@ import {
   statusFailure,
 } from "../client/failure.ts";
 import type { GrpcReply } from "../client/grpc-client.ts";
-import { TEXT, objectWith, validate } from "../../../../src/viewer/core/base/schemas.ts";
+import { TEXT, objectWith, validate } from "#viewer/core/base/schemas.ts";
 
 export interface EtcdRefusal extends RequestFailure {
   /** The error came from etcd itself, so the transport works. */

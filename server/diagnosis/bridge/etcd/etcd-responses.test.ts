@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { parseJson } from "../../../../src/viewer/core/base/index.ts";
+import { parseJson } from "#viewer/core/base/index.ts";
 import {
   LIST,
   NEWER_FIELDS,
   STATUS_OF,
   STATUS_TWICE,
   VARS_OF,
-} from "../../../../tests/support/bridge/etcd-recorded-fixture.ts";
+} from "#tests/support/bridge/etcd-recorded-fixture.ts";
 import { decodeMessage } from "./etcd-messages.ts";
 import { NOT_ETCD, readMembers, readMaintenanceStatus, readVars } from "./etcd-responses.ts";
 

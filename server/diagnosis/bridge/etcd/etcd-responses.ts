@@ -1,6 +1,6 @@
 /** Checks and reads etcd's responses. Ids have 64 bits and stay text. Checked with 3.4 to 3.6. */
 import * as v from "valibot";
-import { type Result, fail, ok, parseJson } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok, parseJson } from "#viewer/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import {
   FLAG,
@@ -12,7 +12,7 @@ import {
   validEntries,
   validItems,
   validate,
-} from "../../../../src/viewer/core/base/schemas.ts";
+} from "#viewer/core/base/schemas.ts";
 import type { LogProgress, MemberRole } from "../cluster-facts.ts";
 
 /** `raft.status` of `/debug/vars`: the member's own Raft state, correct without a quorum too. */

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
-import { folderOf } from "../../../../tests/support/server/temporary.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import type { Bridge } from "../bridge.ts";
 import type { ClusterFacts, MemberFacts } from "../cluster-facts.ts";
 import type { CredentialFlags } from "../client/credentials.ts";
@@ -14,7 +14,7 @@ import {
   fakeStatus,
   fakeVars,
   joinFakes,
-} from "../../../../tests/support/bridge/fake-etcd.ts";
+} from "#tests/support/bridge/fake-etcd.ts";
 import { openEtcd } from "./open-etcd.ts";
 import { createEtcdSession } from "./session.ts";
 import { createEtcdClient } from "./etcd-client.ts";

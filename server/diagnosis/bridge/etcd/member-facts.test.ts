@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ok, requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { ok, requireValue } from "#viewer/core/base/index.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import { memberFactsOf } from "./member-facts.ts";
 import { type LastReplies, type LastReply, lastRepliesIn } from "./last-replies.ts";
@@ -11,7 +11,7 @@ import {
   refuses,
   stands,
   statesOf,
-} from "../../../../tests/support/bridge/etcd-member-report-fixture.ts";
+} from "#tests/support/bridge/etcd-member-report-fixture.ts";
 import type { MemberReport } from "./member-report.ts";
 import { areMetricsDue, createMetricsReader } from "./metrics-reader.ts";
 

@@ -1,7 +1,7 @@
 /** Compares the reports of etcd's members to decide who leads, is down or is isolated. */
-import { listOf, plural } from "../../../../src/viewer/core/base/index.ts";
+import { listOf, plural } from "#viewer/core/base/index.ts";
 import { faultOf } from "../client/failure.ts";
-import { definedFields } from "../../../../src/viewer/core/base/schemas.ts";
+import { definedFields } from "#viewer/core/base/schemas.ts";
 import type { MemberFacts, TrafficCounters } from "../cluster-facts.ts";
 import { type MemberReport, isAnswering, memberName } from "./member-report.ts";
 

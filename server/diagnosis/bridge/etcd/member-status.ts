@@ -1,5 +1,5 @@
 /** Requests one member's Raft state, in the long form or in the short one. */
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import type { EtcdClient } from "./etcd-client.ts";
 import { pageRefusal } from "./etcd-refusal.ts";

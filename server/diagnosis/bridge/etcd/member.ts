@@ -1,5 +1,5 @@
 /** Watches one member of an etcd cluster: its Raft state, its metrics, and why it is silent. */
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import { SILENT_AFTER_MS, createByteBudget, createSingleRequest } from "../client/pacing.ts";

@@ -1,11 +1,11 @@
 /** Finds an etcd cluster from the user's URLs, and polls it. */
-import { type Result, fail, ok, parseJson } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok, parseJson } from "#viewer/core/base/index.ts";
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import { type CredentialFlags, readCredentials } from "../client/credentials.ts";
 import { parseEndpoints } from "../client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import type { HttpClient, TlsKeys } from "../client/http-client.ts";
-import { TEXT, objectWith, validate } from "../../../../src/viewer/core/base/schemas.ts";
+import { TEXT, objectWith, validate } from "#viewer/core/base/schemas.ts";
 import { type Timeout, SILENT_AFTER_MS, inTime } from "../client/pacing.ts";
 import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 import { createPollingBridge } from "../polled-cluster.ts";

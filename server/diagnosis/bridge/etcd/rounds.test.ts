@@ -1,6 +1,6 @@
 /** What the page makes of an etcd cluster's elections, from the bridge's messages. */
 import { describe, expect, it } from "vitest";
-import { createClusterFixture } from "../../../../tests/support/core/index.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
 import { createFactsReporter, stateMessageOf } from "../bridge-messages.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import type { Bridge } from "../bridge.ts";
-import type { FakeReply } from "../../../../tests/support/bridge/fake-server.ts";
+import type { FakeReply } from "#tests/support/bridge/fake-server.ts";
 import {
   type FakeMember,
   LOGIN,
@@ -10,7 +10,7 @@ import {
   fakeMember,
   fakeVars,
   joinFakes,
-} from "../../../../tests/support/bridge/fake-etcd.ts";
+} from "#tests/support/bridge/fake-etcd.ts";
 import { openEtcd } from "./open-etcd.ts";
 import { createEtcdSession } from "./session.ts";
 import { type EtcdClient, createEtcdClient } from "./etcd-client.ts";

@@ -1,11 +1,11 @@
 /** Calls etcd's API with the token of the user who is logged in. */
 import * as v from "valibot";
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { User } from "../client/credentials.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import type { EtcdMethod, EtcdClient } from "./etcd-client.ts";
 import type { RequestFailure } from "../client/failure.ts";
-import { objectWith, validate } from "../../../../src/viewer/core/base/schemas.ts";
+import { objectWith, validate } from "#viewer/core/base/schemas.ts";
 import { NOT_ETCD } from "./etcd-responses.ts";
 
 export interface EtcdSession {

@@ -1,8 +1,8 @@
 /** Combines what a member reports about itself with what the others report about it. */
-import { displayText } from "../../../../src/viewer/core/base/index.ts";
-import type { LinkFault } from "../../../../src/viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { LinkFault } from "#viewer/core/protocol/index.ts";
 import { faultOf } from "../client/failure.ts";
-import { definedFields } from "../../../../src/viewer/core/base/schemas.ts";
+import { definedFields } from "#viewer/core/base/schemas.ts";
 import type { MemberCondition, MemberFacts, TrafficCounters } from "../cluster-facts.ts";
 import { type Reachability, type ServerReport, CONTACT_LOST_MS } from "./reachability.ts";
 import type { NatsServerStatus } from "./server-status.ts";

@@ -1,5 +1,5 @@
 /** Combines what several NATS servers report about one Raft group. */
-import type { LinkFault } from "../../../../src/viewer/core/protocol/index.ts";
+import type { LinkFault } from "#viewer/core/protocol/index.ts";
 import { faultOf } from "../client/failure.ts";
 import { type MemberFacts, byAuthority, byMemberName } from "../cluster-facts.ts";
 import type { PolledCluster } from "../polled-cluster.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import * as recorded from "../../../../tests/support/bridge/nats-recorded-fixture.ts";
+import * as recorded from "#tests/support/bridge/nats-recorded-fixture.ts";
 import type { RequestFailure } from "../client/failure.ts";
-import { validate } from "../../../../src/viewer/core/base/schemas.ts";
+import { validate } from "#viewer/core/base/schemas.ts";
 import { NOT_NATS, PEER_ID, peerOf, readJsz, readRoutez, readVarz } from "./nats-responses.ts";
 import { type RaftzGroup, readRaftz } from "./raftz.ts";
 

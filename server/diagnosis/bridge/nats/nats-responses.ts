@@ -1,13 +1,7 @@
 /** Reads nats-server's monitoring endpoints. Checked against recorded responses of 2.9. */
 import * as v from "valibot";
-import {
-  type Result,
-  copyString,
-  fail,
-  ok,
-  parseJson,
-} from "../../../../src/viewer/core/base/index.ts";
-import { natsPeerId } from "../../../../src/diagnosis/core/logs/index.ts";
+import { type Result, copyString, fail, ok, parseJson } from "#viewer/core/base/index.ts";
+import { natsPeerId } from "#diagnosis/core/logs/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import {
   FLAG,
@@ -17,7 +11,7 @@ import {
   objectWith,
   validItems,
   validate,
-} from "../../../../src/viewer/core/base/schemas.ts";
+} from "#viewer/core/base/schemas.ts";
 
 /** `/varz`: the server's identity. */
 export interface ServerIdentity {

@@ -5,16 +5,16 @@ import {
   answerAs,
   answerForStreams,
   fakeNats,
-} from "../../../../tests/support/bridge/fake-nats.ts";
+} from "#tests/support/bridge/fake-nats.ts";
 import {
   NAMES,
   fakes,
   member,
   opened,
   watching,
-} from "../../../../tests/support/bridge/nats-group-fixture.ts";
-import { clusterOf } from "../../../../tests/support/bridge/viewed-cluster.ts";
-import { assessHealth } from "../../../../src/workbench/core/stream/analysis/index.ts";
+} from "#tests/support/bridge/nats-group-fixture.ts";
+import { clusterOf } from "#tests/support/bridge/viewed-cluster.ts";
+import { assessHealth } from "#workbench/core/stream/analysis/index.ts";
 import { peerOf } from "./nats-responses.ts";
 
 const JSZ = "/jsz?raft=1";

@@ -1,6 +1,6 @@
 /** Finds problems outside the watched Raft group in the servers' `/jsz`, such as full storage. */
-import { displayText } from "../../../../src/viewer/core/base/index.ts";
-import type { Evidence } from "../../../../src/viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { Evidence } from "#viewer/core/protocol/index.ts";
 import type { Symptom } from "../cluster-facts.ts";
 import { HOLD_MS } from "../problems/symptoms.ts";
 import type { NatsServer } from "./server.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { answerAs, answerForStreams } from "../../../../tests/support/bridge/fake-nats.ts";
-import * as recorded from "../../../../tests/support/bridge/nats-recorded-fixture.ts";
+import { answerAs, answerForStreams } from "#tests/support/bridge/fake-nats.ts";
+import * as recorded from "#tests/support/bridge/nats-recorded-fixture.ts";
 import {
   NAMES,
   fakes,
@@ -9,7 +9,7 @@ import {
   stateOf,
   statesOf,
   watching,
-} from "../../../../tests/support/bridge/nats-group-fixture.ts";
+} from "#tests/support/bridge/nats-group-fixture.ts";
 
 const NOT_ASKED = "not asked: no working URL was given for it";
 

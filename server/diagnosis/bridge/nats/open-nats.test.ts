@@ -7,7 +7,7 @@ import {
   answerForStreams,
   answerInOperatorMode,
   fakeNats,
-} from "../../../../tests/support/bridge/fake-nats.ts";
+} from "#tests/support/bridge/fake-nats.ts";
 import {
   NAMES,
   failed,
@@ -15,9 +15,9 @@ import {
   member,
   opened,
   watching,
-} from "../../../../tests/support/bridge/nats-group-fixture.ts";
+} from "#tests/support/bridge/nats-group-fixture.ts";
 import { peerOf } from "./nats-responses.ts";
-import * as recorded from "../../../../tests/support/bridge/nats-recorded-fixture.ts";
+import * as recorded from "#tests/support/bridge/nats-recorded-fixture.ts";
 
 describe("the group of a stream", () => {
   const said = { account: "A", stream: "S", leader: "n2", names: NAMES };

@@ -1,11 +1,11 @@
 /** Finds a Raft group of NATS servers from the URLs that a user wrote. */
-import { type Result, displayText, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, ok } from "#viewer/core/base/index.ts";
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import { type TlsFlags, readTls } from "../client/credentials.ts";
 import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import { inTime } from "../client/pacing.ts";
-import { definedFields } from "../../../../src/viewer/core/base/schemas.ts";
+import { definedFields } from "#viewer/core/base/schemas.ts";
 import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 import { createPollingBridge } from "../polled-cluster.ts";
 import { createNatsCluster, isUnnamed } from "./nats-cluster.ts";

@@ -3,13 +3,7 @@
  * Written from its source (`RaftzGroup` of monitor.go) and a response of 2.14.6.
  */
 import * as v from "valibot";
-import {
-  type Result,
-  fail,
-  isObject,
-  ok,
-  parseJson,
-} from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, isObject, ok, parseJson } from "#viewer/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import {
   ANY_OBJECT,
@@ -19,7 +13,7 @@ import {
   objectWith,
   validEntries,
   validate,
-} from "../../../../src/viewer/core/base/schemas.ts";
+} from "#viewer/core/base/schemas.ts";
 import type { LogProgress, MemberRole } from "../cluster-facts.ts";
 import { NAME, NOT_NATS, PEER_ID, type Replica } from "./nats-responses.ts";
 

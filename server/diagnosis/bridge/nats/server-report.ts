@@ -1,5 +1,5 @@
 /** Extracts what one server knows about the other members from its responses. */
-import { displayText } from "../../../../src/viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { type Replica, peerOf } from "./nats-responses.ts";
 import { CONTACT_LOST_MS, type ServerReport } from "./reachability.ts";
 import type { NatsServerStatus } from "./server-status.ts";

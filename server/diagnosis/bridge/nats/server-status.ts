@@ -1,5 +1,5 @@
 /** Requests one server's identity and its view of the watched group. */
-import { type Result, displayText, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, ok } from "#viewer/core/base/index.ts";
 import { type RequestFailure, statusFailure } from "../client/failure.ts";
 import type { HttpClient } from "../client/http-client.ts";
 import type { MemberFacts } from "../cluster-facts.ts";

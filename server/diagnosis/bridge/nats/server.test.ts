@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
-import { fakeServer } from "../../../../tests/support/bridge/fake-server.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
+import { fakeServer } from "#tests/support/bridge/fake-server.ts";
 import { createHttpClient } from "../client/http-client.ts";
 import { createRouteCounter } from "./route-counter.ts";
 

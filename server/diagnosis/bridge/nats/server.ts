@@ -1,5 +1,5 @@
 /** Watches the server behind one URL: its status, and why it is silent. */
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import { type RequestFailure, statusFailure } from "../client/failure.ts";
 import { type HttpClient, type TlsKeys, createHttpClient } from "../client/http-client.ts";

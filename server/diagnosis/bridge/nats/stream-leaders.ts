@@ -1,6 +1,6 @@
 /** Finds the streams without a working leader in the lists that servers gave at the same time. */
-import { groupBy } from "../../../../src/viewer/core/base/index.ts";
-import type { Evidence } from "../../../../src/viewer/core/protocol/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
+import type { Evidence } from "#viewer/core/protocol/index.ts";
 import { type StreamGroup, peerOf } from "./nats-responses.ts";
 import { CONTACT_LOST_MS } from "./reachability.ts";
 

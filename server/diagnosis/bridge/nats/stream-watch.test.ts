@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { fail, ok } from "../../../../src/viewer/core/base/index.ts";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
+import { fail, ok } from "#viewer/core/base/index.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { TOO_LARGE } from "../client/failure.ts";
 import { type StreamGroup, peerOf, readJsz } from "./nats-responses.ts";
 import type { NatsServerStatus } from "./server-status.ts";

@@ -1,6 +1,6 @@
 /** Detects leader churn. It leaves out handovers and crashes, which polls show only indirectly. */
-import { Churn } from "../../../../src/workbench/core/history/detect/findings/index.ts";
-import { HANDOVER_MS } from "../../../../src/workbench/core/history/explain/index.ts";
+import { Churn } from "#workbench/core/history/detect/findings/index.ts";
+import { HANDOVER_MS } from "#workbench/core/history/explain/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 import { answers } from "./symptoms.ts";
 

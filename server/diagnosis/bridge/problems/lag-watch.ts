@@ -1,10 +1,7 @@
 /** Finds followers that run but are far behind, by how long they have lacked committed entries. */
-import {
-  Commits,
-  isFarBehind,
-} from "../../../../src/workbench/core/history/detect/findings/index.ts";
-import { GapTrend } from "../../../../src/workbench/core/stream/replicated-log/index.ts";
-import { REPLICATION_TIMEOUT_MS } from "../../../../src/workbench/core/stream/failure-detector/index.ts";
+import { Commits, isFarBehind } from "#workbench/core/history/detect/findings/index.ts";
+import { GapTrend } from "#workbench/core/stream/replicated-log/index.ts";
+import { REPLICATION_TIMEOUT_MS } from "#workbench/core/stream/failure-detector/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 import { HOLD_MS, answers } from "./symptoms.ts";
 

@@ -1,6 +1,6 @@
 /** Reports members that are cut off together as one partition, and names its sides. */
-import { sidesOf } from "../../../../src/workbench/core/stream/partitions/index.ts";
-import type { FailingLink, Sides } from "../../../../src/viewer/core/protocol/index.ts";
+import { sidesOf } from "#workbench/core/stream/partitions/index.ts";
+import type { FailingLink, Sides } from "#viewer/core/protocol/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 import { HOLD_MS, answers, explainedIn, memberEvidence } from "./symptoms.ts";
 

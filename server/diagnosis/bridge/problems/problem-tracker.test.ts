@@ -1,8 +1,8 @@
 /** What a viewer of a bridge learns about problems, from facts as any bridge gives them. */
 import { describe, expect, it } from "vitest";
-import { assessHealth } from "../../../../src/workbench/core/stream/analysis/index.ts";
-import type { Problem } from "../../../../src/viewer/core/protocol/index.ts";
-import { clusterOf } from "../../../../tests/support/bridge/viewed-cluster.ts";
+import { assessHealth } from "#workbench/core/stream/analysis/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import { clusterOf } from "#tests/support/bridge/viewed-cluster.ts";
 import { createFactsReporter, stateMessageOf } from "../bridge-messages.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
 

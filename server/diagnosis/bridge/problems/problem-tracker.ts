@@ -1,13 +1,8 @@
 /** Turns the symptoms of each poll into problems that begin, change and end. */
-import { displayText } from "../../../../src/viewer/core/base/index.ts";
-import {
-  KINDS,
-  type Setup,
-  changeBy,
-  problemOf,
-} from "../../../../src/workbench/core/problems/index.ts";
-import { distinctNames } from "../../../../src/viewer/core/cluster/index.ts";
-import { EFFECTS, type Problem } from "../../../../src/viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { KINDS, type Setup, changeBy, problemOf } from "#workbench/core/problems/index.ts";
+import { distinctNames } from "#viewer/core/cluster/index.ts";
+import { EFFECTS, type Problem } from "#viewer/core/protocol/index.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../cluster-facts.ts";
 import { HOLD_MS, answers, noMemberAnswers, symptomsOf } from "./symptoms.ts";
 import { createPartitionWatch } from "./partition-watch.ts";

@@ -1,5 +1,5 @@
 /** Finds what is wrong in any cluster from the facts of its members. */
-import type { Evidence, FailingLink } from "../../../../src/viewer/core/protocol/index.ts";
+import type { Evidence, FailingLink } from "#viewer/core/protocol/index.ts";
 import { type ClusterFacts, type MemberFacts, type Symptom, isLeader } from "../cluster-facts.ts";
 
 /** Wait this long before reporting, to ignore normal elections and slow requests. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { createQueueLeadership, createLastKnownLeader } from "./leadership.ts";
 import type { ReadFigures } from "./node-metrics.ts";
 

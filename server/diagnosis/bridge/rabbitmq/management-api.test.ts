@@ -4,7 +4,7 @@ import {
   OVERVIEW,
   OVERVIEW_WITHOUT_NODES,
   QUEUE_OF,
-} from "../../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
+} from "#tests/support/bridge/rabbitmq-recorded-fixture.ts";
 
 const MEMBERS = ["r1@localhost", "r2@localhost", "r3@localhost"];
 

@@ -1,15 +1,9 @@
 /** One node's management API, which answers for the whole cluster. */
-import {
-  type Result,
-  displayText,
-  fail,
-  ok,
-  parseJson,
-} from "../../../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, ok, parseJson } from "#viewer/core/base/index.ts";
 import type { User } from "../client/credentials.ts";
 import { MAX_TEXT_LENGTH, NEEDS_USER, type RequestFailure } from "../client/failure.ts";
 import { type HttpClient, type TlsKeys, createHttpClient } from "../client/http-client.ts";
-import { TEXT, objectWith, validate } from "../../../../src/viewer/core/base/schemas.ts";
+import { TEXT, objectWith, validate } from "#viewer/core/base/schemas.ts";
 import {
   NOT_RABBITMQ,
   type Overview,

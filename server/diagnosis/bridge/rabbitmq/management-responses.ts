@@ -4,13 +4,7 @@
  * collected every five seconds.
  */
 import * as v from "valibot";
-import {
-  type Result,
-  displayText,
-  fail,
-  ok,
-  parseJson,
-} from "../../../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, ok, parseJson } from "#viewer/core/base/index.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import {
   ANY_LIST,
@@ -20,7 +14,7 @@ import {
   strictList,
   validItems,
   validate,
-} from "../../../../src/viewer/core/base/schemas.ts";
+} from "#viewer/core/base/schemas.ts";
 
 /** The status of one quorum queue. Nodes have names such as `rabbit@host`. */
 export interface QueueResponse {

@@ -5,7 +5,7 @@
  *
  * The two are polled separately, so they may disagree. The newer one then counts.
  */
-import { displayText } from "../../../../src/viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { faultOf } from "../client/failure.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
 import type { ClusterView } from "./cluster-view.ts";

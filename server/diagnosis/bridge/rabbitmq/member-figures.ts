@@ -2,7 +2,7 @@
  * Parses a queue member's figures (its term and indexes) from the plugin rabbitmq_prometheus.
  * Before RabbitMQ 4.2 they are up to 5 s old.
  */
-import { definedFields } from "../../../../src/viewer/core/base/schemas.ts";
+import { definedFields } from "#viewer/core/base/schemas.ts";
 
 /** One queue member's own figures. */
 export interface MemberFigures {

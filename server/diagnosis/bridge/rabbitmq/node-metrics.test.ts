@@ -1,10 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { fakeServer } from "../../../../tests/support/bridge/fake-server.ts";
-import {
-  METRICS,
-  METRICS_OF_4_2,
-} from "../../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
+import { fakeServer } from "#tests/support/bridge/fake-server.ts";
+import { METRICS, METRICS_OF_4_2 } from "#tests/support/bridge/rabbitmq-recorded-fixture.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { createNodeMetricsClient } from "./node-metrics.ts";
 import { readRabbitMetrics } from "./member-figures.ts";
 

@@ -1,5 +1,5 @@
 /** Reads one member's own figures from its node's metrics endpoint, without a password. */
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import type { RequestFailure } from "../client/failure.ts";
 import { type HttpClient, type TlsKeys, createHttpClient } from "../client/http-client.ts";

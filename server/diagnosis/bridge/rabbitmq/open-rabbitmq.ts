@@ -1,5 +1,5 @@
 /** Finds a quorum queue from the user's URLs, and polls its members. */
-import { type Result, displayText, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, ok } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import type { Bridge, BridgeFlags, OpenBridgeOptions } from "../bridge.ts";
 import { type CredentialFlags, readCredentials } from "../client/credentials.ts";

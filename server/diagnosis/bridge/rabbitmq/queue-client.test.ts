@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { fakeServer } from "../../../../tests/support/bridge/fake-server.ts";
-import { QUEUE_OF } from "../../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
+import { fakeServer } from "#tests/support/bridge/fake-server.ts";
+import { QUEUE_OF } from "#tests/support/bridge/rabbitmq-recorded-fixture.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { createManagementApi } from "./management-api.ts";
 import { type QueueView, createQueueClient } from "./queue-client.ts";
 import { compareViews } from "./cluster-view.ts";

@@ -1,5 +1,5 @@
 /** Reads the queue's status from whichever management API answers. */
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import { createSingleRequest } from "../client/pacing.ts";

@@ -1,10 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { fakeServer } from "../../../../tests/support/bridge/fake-server.ts";
-import {
-  METRICS_OF_4_2,
-  QUEUE_OF,
-} from "../../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
-import { createManualClock } from "../../../../tests/support/server/manual-clock.ts";
+import { fakeServer } from "#tests/support/bridge/fake-server.ts";
+import { METRICS_OF_4_2, QUEUE_OF } from "#tests/support/bridge/rabbitmq-recorded-fixture.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import { createFactsReporter, nodeOf, stateMessageOf } from "../bridge-messages.ts";
 import type { ClusterFacts } from "../cluster-facts.ts";
 import { createDoubtWatch } from "../short-look.ts";

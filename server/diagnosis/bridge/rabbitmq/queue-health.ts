@@ -1,6 +1,6 @@
 /** Checks the queue's health from its members' own figures, which the management API lacks. */
-import { displayText, listOf } from "../../../../src/viewer/core/base/index.ts";
-import { REPLICATION_TIMEOUT_MS } from "../../../../src/workbench/core/stream/failure-detector/index.ts";
+import { displayText, listOf } from "#viewer/core/base/index.ts";
+import { REPLICATION_TIMEOUT_MS } from "#workbench/core/stream/failure-detector/index.ts";
 import type { Symptom } from "../cluster-facts.ts";
 import type { NodeMetricsClient, ReadFigures } from "./node-metrics.ts";
 import type { QueueView } from "./queue-client.ts";

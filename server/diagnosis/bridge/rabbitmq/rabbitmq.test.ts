@@ -1,22 +1,18 @@
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { folderOf } from "../../../../tests/support/server/temporary.ts";
-import { runCommand } from "../../../../tests/support/server/run-command.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
+import { runCommand } from "#tests/support/server/run-command.ts";
 import type { Bridge } from "../bridge.ts";
 import { nodeOf } from "../bridge-messages.ts";
 import type { ClusterFacts } from "../cluster-facts.ts";
-import {
-  type FakeReply,
-  type FakeServer,
-  fakeServer,
-} from "../../../../tests/support/bridge/fake-server.ts";
+import { type FakeReply, type FakeServer, fakeServer } from "#tests/support/bridge/fake-server.ts";
 import { type RabbitFlags, openRabbit } from "./open-rabbitmq.ts";
 import {
   METRICS,
   NOT_FOUND,
   QUEUE_OF,
   REFUSED_OF,
-} from "../../../../tests/support/bridge/rabbitmq-recorded-fixture.ts";
+} from "#tests/support/bridge/rabbitmq-recorded-fixture.ts";
 import { systemClock } from "../../../shared/clock.ts";
 
 const OVERVIEW =

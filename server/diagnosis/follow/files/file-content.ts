@@ -1,7 +1,7 @@
 /** Reads a file's content at any offset, decompressed if the file is gzip. */
 import { pipeline } from "node:stream";
 import { constants, createGunzip } from "node:zlib";
-import { binaryRefusal, isArchive } from "../../../../src/workbench/core/inputs/index.ts";
+import { binaryRefusal, isArchive } from "#workbench/core/inputs/index.ts";
 import { type FileAccess, FileError } from "./file-access.ts";
 
 /** Reads `length` bytes at `offset`. Returns fewer only at the end of the file. */

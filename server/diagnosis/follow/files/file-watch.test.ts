@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { folderOf } from "../../../../tests/support/server/temporary.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import { FolderChanges } from "./folder-changes.ts";
 
 it("rests until a change is reported, and never again once one was not", async () => {

@@ -1,5 +1,5 @@
 /** Keeps up with the files and folders of one machine: finds logs, and polls them for new lines. */
-import { type Result, fail, ok } from "../../../../src/viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import { type LogSink, pause } from "../follower.ts";
 import type { FileAccess } from "./file-access.ts";
 import { LogFinder } from "./log-finder.ts";

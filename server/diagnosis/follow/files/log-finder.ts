@@ -1,11 +1,7 @@
 /** Finds the logs under the given paths, repeatedly, and reports what it skips. */
-import { displayText } from "../../../../src/viewer/core/base/index.ts";
-import { PieceDecoder, encodingRefusal } from "../../../../src/workbench/core/inputs/index.ts";
-import {
-  hasLogEnding,
-  logsAmong,
-  looksLikeLog,
-} from "../../../../src/diagnosis/core/logs/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { PieceDecoder, encodingRefusal } from "#workbench/core/inputs/index.ts";
+import { hasLogEnding, logsAmong, looksLikeLog } from "#diagnosis/core/logs/index.ts";
 import { type FileAccess, FileError, orFileError } from "./file-access.ts";
 import { contentOf, isBinary } from "./file-content.ts";
 

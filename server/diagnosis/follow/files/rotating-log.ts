@@ -1,5 +1,5 @@
 /** Reads one log from its current file and its rotated files: each line once, and in order. */
-import { unreadableEncodingOf } from "../../../../src/workbench/core/inputs/index.ts";
+import { unreadableEncodingOf } from "#workbench/core/inputs/index.ts";
 import type { FollowedLog } from "../follower.ts";
 import {
   type FileAccess,
@@ -9,7 +9,7 @@ import {
   stampOf,
 } from "./file-access.ts";
 import { contentOf, isBinary } from "./file-content.ts";
-import { logsAmong } from "../../../../src/diagnosis/core/logs/index.ts";
+import { logsAmong } from "#diagnosis/core/logs/index.ts";
 import { LogSegment } from "./log-segment.ts";
 
 /** What the logs of one machine share. */

@@ -1,14 +1,14 @@
 /** However a log is rotated, truncated and compressed, each line arrives once, in order. */
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { ok, randomFrom } from "../../../../src/viewer/core/base/index.ts";
-import { LogWriter } from "../../../../tests/support/server/log-writer.ts";
-import { RecordingSink } from "../../../../tests/support/server/recording-sink.ts";
-import { folderOf } from "../../../../tests/support/server/temporary.ts";
+import { ok, randomFrom } from "#viewer/core/base/index.ts";
+import { LogWriter } from "#tests/support/server/log-writer.ts";
+import { RecordingSink } from "#tests/support/server/recording-sink.ts";
+import { folderOf } from "#tests/support/server/temporary.ts";
 import type { FileAccess } from "./file-access.ts";
 import { FileWatch } from "./file-watch.ts";
 import { localFiles } from "./local-files.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const SEEDS = shortOrLong(8, 400);
 const STEPS = 30;

@@ -1,6 +1,6 @@
 /** Follows the logs of all pods that match a selector, as they come, crash and go. */
 import { setMaxListeners } from "node:events";
-import { ok } from "../../../../src/viewer/core/base/index.ts";
+import { ok } from "#viewer/core/base/index.ts";
 import { ProgramError } from "../child-program.ts";
 import { ContainerLog } from "./container-log.ts";
 import { type Follower, type LogSink, pause, pauseAfterFailures } from "../follower.ts";

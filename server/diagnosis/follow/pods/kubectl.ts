@@ -1,11 +1,5 @@
 /** Asks the user's kubectl for pods and their logs. Every value is passed as `--option=VALUE`. */
-import {
-  type Result,
-  displayText,
-  fail,
-  isObject,
-  ok,
-} from "../../../../src/viewer/core/base/index.ts";
+import { type Result, displayText, fail, isObject, ok } from "#viewer/core/base/index.ts";
 import { PROGRAM_TIMEOUT_MS, ProgramError, startProgram } from "../child-program.ts";
 import { LineDecoder } from "../line-decoder.ts";
 

@@ -1,31 +1,27 @@
 /** Shares a lesson's step, a lecture or a run: as a link, a frame, one HTML file or a recording. */
 import { type ReactNode, useState } from "react";
-import { runTextForStudents } from "../../core/simulation/index.ts";
-import { withEachRun, withRun } from "../../../workbench/app/browser/links.ts";
+import { runTextForStudents } from "#classroom/core/simulation/index.ts";
+import { withEachRun, withRun } from "#workbench/app/browser/links.ts";
 import {
   addressOfFrame,
   localPrefixOf,
   placeInLink,
-} from "../../../workbench/app/browser/shared-address.ts";
-import { Dialog } from "../../../workbench/app/ui/Dialog.tsx";
-import { Button, Icon } from "../../../workbench/app/ui/controls/index.ts";
-import { CopyButton } from "../../../workbench/app/ui/CopyButton.tsx";
-import { usePage, useAppStore } from "../../../workbench/app/ui/page/index.ts";
-import type { PlaybackControls, AppState } from "../../../workbench/app/store/index.ts";
-import { classroomShareText as text, shareText } from "../../../workbench/app/share/export.text.ts";
-import {
-  CLASSROOM_FILE,
-  createClassroomPage,
-  escapeHtml,
-} from "../../../workbench/app/share/page-file.ts";
-import { Progress } from "../../../workbench/app/share/Progress.tsx";
-import { type JobControl, useJobs } from "../../../workbench/app/share/use-job.ts";
-import { mayHoldBackFiles } from "../../../workbench/app/capture/file-output.ts";
-import { pageFileLoader, recordedRun, saveFile } from "../../../workbench/app/share/saving.ts";
+} from "#workbench/app/browser/shared-address.ts";
+import { Dialog } from "#workbench/app/ui/Dialog.tsx";
+import { Button, Icon } from "#workbench/app/ui/controls/index.ts";
+import { CopyButton } from "#workbench/app/ui/CopyButton.tsx";
+import { usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
+import type { PlaybackControls, AppState } from "#workbench/app/store/index.ts";
+import { classroomShareText as text, shareText } from "#workbench/app/share/export.text.ts";
+import { CLASSROOM_FILE, createClassroomPage, escapeHtml } from "#workbench/app/share/page-file.ts";
+import { Progress } from "#workbench/app/share/Progress.tsx";
+import { type JobControl, useJobs } from "#workbench/app/share/use-job.ts";
+import { mayHoldBackFiles } from "#workbench/app/capture/file-output.ts";
+import { pageFileLoader, recordedRun, saveFile } from "#workbench/app/share/saving.ts";
 import { captionText } from "../captions.text.ts";
 import { simulationOf } from "../simulation-view.ts";
 import { useFirstUnfinished } from "./unfinished-questions.ts";
-import "../../../workbench/app/share/share.css";
+import "#workbench/app/share/share.css";
 import "./classroom-share.css";
 
 /** Returns the current link. It is a function because the link of a playing run keeps changing. */

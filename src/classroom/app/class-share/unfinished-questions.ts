@@ -7,15 +7,15 @@
  */
 import * as v from "valibot";
 import { useStore } from "zustand";
-import { createStoredValue } from "../../../workbench/app/browser/index.ts";
-import type { AppState } from "../../../workbench/app/store/index.ts";
-import { useAppStore } from "../../../workbench/app/ui/page/index.ts";
+import { createStoredValue } from "#workbench/app/browser/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
 import {
   CAPTION_LIMITS,
   type Microseconds,
   decodeRun,
   encodeRun,
-} from "../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { isStudentsView, simulationOf } from "../simulation-view.ts";
 
 const ENTRY = v.object({

@@ -8,14 +8,14 @@ import {
   type ExerciseResult,
   runTextUntil,
   withWholeOpening,
-} from "../../core/exercises/index.ts";
-import { type Microseconds, decodeRun } from "../../core/simulation/index.ts";
-import { setHash } from "../../../workbench/app/browser/index.ts";
-import { withRun } from "../../../workbench/app/browser/links.ts";
-import { Button, IconButton } from "../../../workbench/app/ui/controls/index.ts";
-import { CopyButton } from "../../../workbench/app/ui/CopyButton.tsx";
-import { usePage, useAppStore } from "../../../workbench/app/ui/page/index.ts";
-import type { SourceName } from "../../../workbench/app/store/index.ts";
+} from "#classroom/core/exercises/index.ts";
+import { type Microseconds, decodeRun } from "#classroom/core/simulation/index.ts";
+import { setHash } from "#workbench/app/browser/index.ts";
+import { withRun } from "#workbench/app/browser/links.ts";
+import { Button, IconButton } from "#workbench/app/ui/controls/index.ts";
+import { CopyButton } from "#workbench/app/ui/CopyButton.tsx";
+import { usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
+import type { SourceName } from "#workbench/app/store/index.ts";
 import { exerciseText } from "./exercises.text.ts";
 import { keepSolution, markSolved, useSolutions, useSolvedExercises } from "./solved-exercises.ts";
 import "./exercises.css";

@@ -1,9 +1,9 @@
 /** All exercises, from easy to hard, with those that the user has solved. These open at their solution. */
-import { EXERCISES } from "../../core/exercises/index.ts";
-import { forgetOperatorView } from "../../../workbench/app/browser/index.ts";
+import { EXERCISES } from "#classroom/core/exercises/index.ts";
+import { forgetOperatorView } from "#workbench/app/browser/index.ts";
 import { exerciseText } from "./exercises.text.ts";
-import { useActions } from "../../../workbench/app/ui/page/index.ts";
-import { Button } from "../../../workbench/app/ui/controls/index.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
 import { useSolutions, useSolvedExercises } from "./solved-exercises.ts";
 import "./exercises.css";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { EXERCISES } from "../../core/exercises/index.ts";
+import { EXERCISES } from "#classroom/core/exercises/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
 import { clusterText, serverText } from "../simulation.text.ts";
 

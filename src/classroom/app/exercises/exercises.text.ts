@@ -1,5 +1,5 @@
 /** Texts of an exercise. The tasks themselves are in `classroom/core/exercises`. */
-import type { ExerciseResult, Level } from "../../core/exercises/index.ts";
+import type { ExerciseResult, Level } from "#classroom/core/exercises/index.ts";
 import { secondsText } from "../seconds.text.ts";
 
 export const exerciseText = {

@@ -1,7 +1,7 @@
 /** Which actions the page offers: all of them, unless an exercise is open. */
-import { EXERCISES, allows } from "../../core/exercises/index.ts";
-import type { Action } from "../../core/simulation/index.ts";
-import { useAppStore } from "../../../workbench/app/ui/page/index.ts";
+import { EXERCISES, allows } from "#classroom/core/exercises/index.ts";
+import type { Action } from "#classroom/core/simulation/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
 
 export type IsOffered = (type: Action["type"]) => boolean;
 

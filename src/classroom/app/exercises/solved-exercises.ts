@@ -1,8 +1,8 @@
 /** The exercises that the user has solved, and their solutions, in the browser's storage. */
 import * as v from "valibot";
 import { useStore } from "zustand";
-import { EXERCISES } from "../../core/exercises/index.ts";
-import { createStoredValue } from "../../../workbench/app/browser/index.ts";
+import { EXERCISES } from "#classroom/core/exercises/index.ts";
+import { createStoredValue } from "#workbench/app/browser/index.ts";
 
 const solvedExercises = createStoredValue("exercises", { parse: parseSolved });
 

@@ -1,19 +1,19 @@
 /** Explains the purpose of Raft in one minute: for newcomers, before the first lesson. */
 import { useState } from "react";
-import { isFramed } from "../../../viewer/app/input/focus.ts";
-import type { LessonPlace } from "../../../workbench/app/store/index.ts";
-import { readAddress } from "../../../workbench/app/browser/index.ts";
-import { LESSON_KEYS } from "../../../workbench/app/keys/keys.ts";
-import type { Point } from "../../../viewer/core/base/index.ts";
-import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
-import { Button } from "../../../workbench/app/ui/controls/index.ts";
-import { useActions, useStepKeys } from "../../../workbench/app/ui/page/index.ts";
+import { isFramed } from "#viewer/app/input/focus.ts";
+import type { LessonPlace } from "#workbench/app/store/index.ts";
+import { readAddress } from "#workbench/app/browser/index.ts";
+import { LESSON_KEYS } from "#workbench/app/keys/keys.ts";
+import type { Point } from "#viewer/core/base/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { useActions, useStepKeys } from "#workbench/app/ui/page/index.ts";
 import { lessonText } from "./lessons.text.ts";
 import { INTRODUCTION, STEPS, placeInLecture } from "./lesson-plans.ts";
 import { LessonBar } from "./page/ClassroomBar.tsx";
 import { RichText } from "./page/RichText.tsx";
 import type { ProjectorView } from "./page/use-projector.ts";
-import { ServerShape } from "../../../workbench/app/ui/log-grid/index.ts";
+import { ServerShape } from "#workbench/app/ui/log-grid/index.ts";
 import { pictureText } from "../picture/picture.text.ts";
 
 const text = lessonText.introduction;

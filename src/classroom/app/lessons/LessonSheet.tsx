@@ -1,17 +1,17 @@
 /** A lesson on paper: pictures and questions, and the answers on a page of their own. */
 import { useEffect } from "react";
-import { NODE_STATUSES } from "../../../viewer/core/picture/theme/index.ts";
+import { NODE_STATUSES } from "#viewer/core/picture/theme/index.ts";
 import {
   LESSONS,
   type LessonPlan,
   type LessonView,
   type PlannedStep,
   type Prediction,
-} from "../../core/lessons/index.ts";
-import { replay } from "../../core/simulation/index.ts";
-import { Button, IconButton, Logo, Select } from "../../../workbench/app/ui/controls/index.ts";
-import { pageText } from "../../../workbench/app/ui/page.text.ts";
-import { useActions } from "../../../workbench/app/ui/page/index.ts";
+} from "#classroom/core/lessons/index.ts";
+import { replay } from "#classroom/core/simulation/index.ts";
+import { Button, IconButton, Logo, Select } from "#workbench/app/ui/controls/index.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
 import { lessonSheetText } from "./lessons.text.ts";
 import type { SimulationState } from "../simulation-view.ts";
 import { simulationState } from "../simulation/index.ts";
@@ -29,7 +29,7 @@ import {
 } from "../picture/index.ts";
 import { LogGrid } from "./picture/LogGrid.tsx";
 import { LessonRing } from "./picture/LessonRing.tsx";
-import { ServerIcon } from "../../../workbench/app/ui/log-grid/index.ts";
+import { ServerIcon } from "#workbench/app/ui/log-grid/index.ts";
 import { pictureText } from "../picture/picture.text.ts";
 import "./sheet.css";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LESSONS, planLesson } from "../../core/lessons/index.ts";
+import { LESSONS, planLesson } from "#classroom/core/lessons/index.ts";
 import { instantOfStop, lastStop, paragraphsAt, stepStateOf } from "./lesson-plans.ts";
 
 test.each(LESSONS)("each paragraph of $id has a stop, and so has each question", (lesson) => {

@@ -2,16 +2,16 @@
  * Finds the steps of lessons, their order, and their stops. A stop is a paragraph or question at
  * which a step can wait for the reader. Each lesson's plan is computed on first use.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   LESSONS,
   type LessonPlan,
   type PlannedStep,
   planLesson,
-} from "../../core/lessons/index.ts";
-import { decodeRun, inMilliseconds } from "../../core/simulation/index.ts";
-import { LECTURE_RUN, readAddress } from "../../../workbench/app/browser/index.ts";
-import type { LessonPlace } from "../../../workbench/app/store/index.ts";
+} from "#classroom/core/lessons/index.ts";
+import { decodeRun, inMilliseconds } from "#classroom/core/simulation/index.ts";
+import { LECTURE_RUN, readAddress } from "#workbench/app/browser/index.ts";
+import type { LessonPlace } from "#workbench/app/store/index.ts";
 import { lessonText } from "./lessons.text.ts";
 
 /** The introduction, which comes before the first lesson and explains what Raft is for. */

@@ -1,9 +1,9 @@
 /** The finished steps and the user's predictions, in the browser's storage. */
 import { useStore } from "zustand";
-import { createStoredValue } from "../../../workbench/app/browser/index.ts";
-import { isObject } from "../../../viewer/core/base/index.ts";
-import { LESSONS, type Lesson, type LessonStep } from "../../core/lessons/index.ts";
-import type { LessonPlace } from "../../../workbench/app/store/index.ts";
+import { createStoredValue } from "#workbench/app/browser/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
+import { LESSONS, type Lesson, type LessonStep } from "#classroom/core/lessons/index.ts";
+import type { LessonPlace } from "#workbench/app/store/index.ts";
 
 /** What the user has done in the lessons. Both fields identify a step as "lesson/step". */
 interface LessonProgress {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { requireValue } from "../../../viewer/core/base/index.ts";
-import { LESSONS } from "../../core/lessons/index.ts";
-import type { LessonPlace } from "../../../workbench/app/store/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { LESSONS } from "#classroom/core/lessons/index.ts";
+import type { LessonPlace } from "#workbench/app/store/index.ts";
 import {
   STEPS,
   findStep,

@@ -1,7 +1,7 @@
 /** Texts around the lessons; what a lesson itself says is in classroom/core/lessons. */
-import { type Instant, countOf, displayText } from "../../../viewer/core/base/index.ts";
-import { formatCount, formatInstant } from "../../../workbench/app/store/format.text.ts";
-import { pageText } from "../../../workbench/app/ui/page.text.ts";
+import { type Instant, countOf, displayText } from "#viewer/core/base/index.ts";
+import { formatCount, formatInstant } from "#workbench/app/store/format.text.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
 
 /** How many characters of an unknown name an error message quotes. */
 const NAME_LENGTH = 40;

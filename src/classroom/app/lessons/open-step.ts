@@ -15,25 +15,16 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { duration, instant } from "../../../viewer/core/base/index.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
 import {
   type SimulationSetup,
   decodeRun,
   encodeRun,
   inMilliseconds,
-} from "../../core/simulation/index.ts";
-import { LECTURE_RUN, readAddress, whenSeen } from "../../../workbench/app/browser/index.ts";
-import {
-  type PageContextValue,
-  usePage,
-  useAppStore,
-} from "../../../workbench/app/ui/page/index.ts";
-import type {
-  LessonPlace,
-  Session,
-  AppState,
-  AppStore,
-} from "../../../workbench/app/store/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { LECTURE_RUN, readAddress, whenSeen } from "#workbench/app/browser/index.ts";
+import { type PageContextValue, usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
+import type { LessonPlace, Session, AppState, AppStore } from "#workbench/app/store/index.ts";
 import { lessonText } from "./lessons.text.ts";
 import { controlsOf, simulationOf } from "../simulation-view.ts";
 import {

@@ -3,14 +3,14 @@
  * timeline.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
-import { type Instant, START } from "../../../viewer/core/base/index.ts";
+import { type Instant, START } from "#viewer/core/base/index.ts";
 import {
   type CheckedRuns,
   type TestRun,
   firstToShow,
   openingOf,
-} from "../../core/own-raft/index.ts";
-import { useActions, useAppStore } from "../../../workbench/app/ui/page/index.ts";
+} from "#classroom/core/own-raft/index.ts";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
 import { PauseButton } from "../playground/Dock.tsx";
 import { playgroundText } from "../playground/playground.text.ts";
 import { OwnRaftBar } from "./OwnRaftBar.tsx";

@@ -1,16 +1,16 @@
 /** The top bar for a student's test: which test it is, how it ended, and links to other views. */
 import { useState } from "react";
-import { type TestRun, failedStepOf, openingOf, passOf } from "../../core/own-raft/index.ts";
-import { headerText } from "../../../workbench/app/header/header.text.ts";
-import { sourceTitle } from "../../../workbench/app/store/session-title.ts";
-import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
-import { PAGE_KEYS } from "../../../workbench/app/keys/keys.ts";
-import { passKeyOn } from "../../../workbench/app/keys/pass-key-on.ts";
-import { Button, IconButton, Logo, Select } from "../../../workbench/app/ui/controls/index.ts";
-import { pageText } from "../../../workbench/app/ui/page.text.ts";
-import { useActions, useAppStore } from "../../../workbench/app/ui/page/index.ts";
+import { type TestRun, failedStepOf, openingOf, passOf } from "#classroom/core/own-raft/index.ts";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { sourceTitle } from "#workbench/app/store/session-title.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
+import { PAGE_KEYS } from "#workbench/app/keys/keys.ts";
+import { passKeyOn } from "#workbench/app/keys/pass-key-on.ts";
+import { Button, IconButton, Logo, Select } from "#workbench/app/ui/controls/index.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
 import { ownRaftText as text } from "./own-raft.text.ts";
-import { SourceDialog } from "../../../workbench/app/header/SourceDialog.tsx";
+import { SourceDialog } from "#workbench/app/header/SourceDialog.tsx";
 
 export function OwnRaftBar({ runs, run }: { runs: readonly TestRun[]; run: TestRun | undefined }) {
   const actions = useActions();

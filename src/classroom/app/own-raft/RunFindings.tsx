@@ -2,18 +2,15 @@
  * The side column of a test: a finding with its proof, the failure message, and the checked rules.
  */
 import { type ReactNode, useState } from "react";
-import { type Instant, displayText } from "../../../viewer/core/base/index.ts";
-import type { CheckReport } from "../../core/check/index.ts";
-import {
-  type MessageEvidence,
-  evidenceText,
-} from "../../../workbench/core/history/detect/violation.ts";
-import { type TestRun, failedStepOf } from "../../core/own-raft/index.ts";
-import { testMarkOf } from "../../core/printed/index.ts";
-import { STEPPER } from "../../../viewer/app/input/double-click.ts";
-import { Button } from "../../../workbench/app/ui/controls/index.ts";
-import { Dialog } from "../../../workbench/app/ui/Dialog.tsx";
-import { useActions } from "../../../workbench/app/ui/page/index.ts";
+import { type Instant, displayText } from "#viewer/core/base/index.ts";
+import type { CheckReport } from "#classroom/core/check/index.ts";
+import { type MessageEvidence, evidenceText } from "#workbench/core/history/detect/violation.ts";
+import { type TestRun, failedStepOf } from "#classroom/core/own-raft/index.ts";
+import { testMarkOf } from "#classroom/core/printed/index.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { Dialog } from "#workbench/app/ui/Dialog.tsx";
+import { useActions } from "#workbench/app/ui/page/index.ts";
 import { type NameOfNode, paperNameOf, namesIn, ownRaftText as text } from "./own-raft.text.ts";
 
 export type CheckedRules = CheckReport["rules"];

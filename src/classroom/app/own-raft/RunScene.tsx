@@ -1,15 +1,15 @@
 /** The ring and the logs of a test at one instant, with their legend. */
-import { type Instant, distance } from "../../../viewer/core/base/index.ts";
-import type { MessageEvidence } from "../../../workbench/core/history/detect/violation.ts";
+import { type Instant, distance } from "#viewer/core/base/index.ts";
+import type { MessageEvidence } from "#workbench/core/history/detect/violation.ts";
 import {
   type SentMessage,
   type TestRun,
   countUntil,
   lastUntil,
   proofEntries,
-} from "../../core/own-raft/index.ts";
-import { kindStyle } from "../../../viewer/core/picture/theme/index.ts";
-import { requestKindOf } from "../../../viewer/core/protocol/index.ts";
+} from "#classroom/core/own-raft/index.ts";
+import { kindStyle } from "#viewer/core/picture/theme/index.ts";
+import { requestKindOf } from "#viewer/core/protocol/index.ts";
 import {
   type LegendItem,
   LostMessage,

@@ -1,15 +1,15 @@
 /** The sentence about what just happened in a test, and the list of earlier events. */
 import { useState } from "react";
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type NodeNews,
   type TestRun,
   type TestStep,
   countUntil,
   lastUntil,
-} from "../../core/own-raft/index.ts";
-import { Button } from "../../../workbench/app/ui/controls/index.ts";
-import { useActions } from "../../../workbench/app/ui/page/index.ts";
+} from "#classroom/core/own-raft/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
 import { namesIn, ownRaftText as text, newsSentence, messageSentence } from "./own-raft.text.ts";
 

@@ -1,8 +1,8 @@
 /** The timeline of a test: its steps above, who led when below. It scrolls if it is crowded. */
 import { type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from "react";
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { type TestRun, type TestStep, joinedSteps } from "../../core/own-raft/index.ts";
-import { useActions } from "../../../workbench/app/ui/page/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type TestRun, type TestStep, joinedSteps } from "#classroom/core/own-raft/index.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
 import { playgroundText } from "../playground/playground.text.ts";
 import { namesIn, ownRaftText as text, stepLabel } from "./own-raft.text.ts";
 import {

@@ -1,12 +1,12 @@
 /**
  * Collects the tests in a file that a student's Raft has printed, while that file is being read.
  */
-import type { CheckResult } from "../../core/check/index.ts";
-import type { Violation } from "../../../workbench/core/history/detect/violation.ts";
-import { type CheckedRuns, RunReader } from "../../core/own-raft/index.ts";
-import type { Frame } from "../../../viewer/core/protocol/index.ts";
-import type { RunsReader } from "../../../workbench/app/files/open/player.ts";
-import type { AppStore, Session } from "../../../workbench/app/store/index.ts";
+import type { CheckResult } from "#classroom/core/check/index.ts";
+import type { Violation } from "#workbench/core/history/detect/violation.ts";
+import { type CheckedRuns, RunReader } from "#classroom/core/own-raft/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
+import type { RunsReader } from "#workbench/app/files/open/player.ts";
+import type { AppStore, Session } from "#workbench/app/store/index.ts";
 
 /** Whether a finding is a broken rule of Raft. The other findings are about the file itself. */
 function isViolation(finding: CheckResult): finding is Violation {

@@ -1,13 +1,13 @@
 /** Texts of the screen that shows a student's test. */
-import { countOf, displayText, listOf } from "../../../viewer/core/base/index.ts";
+import { countOf, displayText, listOf } from "#viewer/core/base/index.ts";
 import type {
   NodeGroups,
   NodeNews,
   SentMessage,
   TestRun,
   TestStep,
-} from "../../core/own-raft/index.ts";
-import { isReply, requestKindOf } from "../../../viewer/core/protocol/index.ts";
+} from "#classroom/core/own-raft/index.ts";
+import { isReply, requestKindOf } from "#viewer/core/protocol/index.ts";
 
 const time = (at: number, decimals = 1): string => `${(at / 1_000).toFixed(decimals)} s`;
 

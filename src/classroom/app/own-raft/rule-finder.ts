@@ -1,10 +1,10 @@
 /** Finds broken rules, and the times in which a test has cut the network or crashed nodes. */
-import { type Instant, displayText, listOf } from "../../../viewer/core/base/index.ts";
-import { RaftRules } from "../../core/rules/index.ts";
-import type { Violation } from "../../../workbench/core/history/detect/violation.ts";
-import { testMarkOf } from "../../core/printed/index.ts";
-import type { Message } from "../../../viewer/core/protocol/index.ts";
-import type { TestFault } from "../../../workbench/app/store/session.ts";
+import { type Instant, displayText, listOf } from "#viewer/core/base/index.ts";
+import { RaftRules } from "#classroom/core/rules/index.ts";
+import type { Violation } from "#workbench/core/history/detect/violation.ts";
+import { testMarkOf } from "#classroom/core/printed/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
+import type { TestFault } from "#workbench/app/store/session.ts";
 
 const FAULTS_LIMIT = 10_000;
 const STOPPED_LIMIT = 1_000;

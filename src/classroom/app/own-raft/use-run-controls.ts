@@ -1,12 +1,12 @@
 /** Playback and keyboard controls for a student's test. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { TestRun } from "../../core/own-raft/index.ts";
-import { hasModifier } from "../../../viewer/app/input/key-press.ts";
-import { OWN_RAFT_KEYS } from "../../../workbench/app/keys/keys.ts";
-import { needsOperatorView, passKeyOn } from "../../../workbench/app/keys/pass-key-on.ts";
-import { useKeys, usePage } from "../../../workbench/app/ui/page/index.ts";
-import { useTimeControls } from "../../../workbench/app/timeline/transport/time-controls.ts";
-import { runTimeKey } from "../../../workbench/app/timeline/transport/time-keys.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { TestRun } from "#classroom/core/own-raft/index.ts";
+import { hasModifier } from "#viewer/app/input/key-press.ts";
+import { OWN_RAFT_KEYS } from "#workbench/app/keys/keys.ts";
+import { needsOperatorView, passKeyOn } from "#workbench/app/keys/pass-key-on.ts";
+import { useKeys, usePage } from "#workbench/app/ui/page/index.ts";
+import { useTimeControls } from "#workbench/app/timeline/transport/time-controls.ts";
+import { runTimeKey } from "#workbench/app/timeline/transport/time-keys.ts";
 
 /** Returns the function that plays or pauses. */
 export function useRunControls(run: TestRun, toFinding: (by: number) => void): () => void {

@@ -1,13 +1,13 @@
 /** The lines between servers, drawn like those of the live graph: links, arrows and crosses. */
-import { type Point, distance } from "../../../viewer/core/base/index.ts";
-import { arrowPolygons } from "../../../viewer/core/picture/scene/index.ts";
+import { type Point, distance } from "#viewer/core/base/index.ts";
+import { arrowPolygons } from "#viewer/core/picture/scene/index.ts";
 import {
   RESTING_LINK,
   crossPath,
   crossReachOf,
   crossStroke,
   headScaleOf,
-} from "../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
 import { type Segment, type RingLayout, curveOf, pointBetween } from "./ring-layout.ts";
 
 /** The gaps between a server's timer ring and the end of an arrow, or the centre of a cross. */

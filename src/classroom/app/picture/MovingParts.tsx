@@ -4,7 +4,7 @@
  * animation would keep the browser busy even while nothing is in flight.
  */
 import { type MouseEvent, useLayoutEffect, useRef } from "react";
-import { type Instant, type Point, clamp, distance } from "../../../viewer/core/base/index.ts";
+import { type Instant, type Point, clamp, distance } from "#viewer/core/base/index.ts";
 import {
   cssColor,
   GRANTED_VOTE,
@@ -13,10 +13,10 @@ import {
   packetPath,
   timerRing,
   voteRing,
-} from "../../../viewer/core/picture/theme/index.ts";
-import { VoteMark } from "../../../workbench/app/ui/controls/index.ts";
-import { usePage, useAppStore } from "../../../workbench/app/ui/page/index.ts";
-import { inMilliseconds } from "../../core/simulation/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import { VoteMark } from "#workbench/app/ui/controls/index.ts";
+import { usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
+import { inMilliseconds } from "#classroom/core/simulation/index.ts";
 import { simulationOf, reaches } from "../simulation-view.ts";
 import { LostMessage, arrowBetween, arrowPath, wayToCrashed } from "./Lines.tsx";
 import type { RingProps } from "./RingDrawing.tsx";

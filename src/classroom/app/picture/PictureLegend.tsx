@@ -1,7 +1,7 @@
 /** The legend below the ring and the logs, and the items that several screens put in it. */
 import type { ReactNode } from "react";
-import { VOTE_MARKS } from "../../../viewer/core/picture/theme/index.ts";
-import { RingSign, VoteMark } from "../../../workbench/app/ui/controls/index.ts";
+import { VOTE_MARKS } from "#viewer/core/picture/theme/index.ts";
+import { RingSign, VoteMark } from "#workbench/app/ui/controls/index.ts";
 import { pictureText } from "./picture.text.ts";
 
 export type LegendItem = readonly [text: string, symbol?: ReactNode];

@@ -1,7 +1,7 @@
 /** The clients of a ring, each beside the server that it has asked. */
 import { useLayoutEffect, useRef, useState } from "react";
-import type { Box } from "../../../viewer/core/picture/layout/index.ts";
-import { pointOn } from "../../../viewer/core/picture/scene/index.ts";
+import type { Box } from "#viewer/core/picture/layout/index.ts";
+import { pointOn } from "#viewer/core/picture/scene/index.ts";
 import { arrowPath } from "./Lines.tsx";
 import { type RingProps, cutOf } from "./RingDrawing.tsx";
 import { type PlacedClient, type RingClient, placeClients } from "./place-clients.ts";

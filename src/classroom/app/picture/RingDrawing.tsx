@@ -1,8 +1,8 @@
 /** The SVG layer of the ring: wires, network cuts and the shapes of the servers. */
 import { type ReactNode, useContext } from "react";
-import { networkCut } from "../../../viewer/core/picture/scene/index.ts";
+import { networkCut } from "#viewer/core/picture/scene/index.ts";
 import { type SimulationState, reaches } from "../simulation-view.ts";
-import { ServerShape } from "../../../workbench/app/ui/log-grid/index.ts";
+import { ServerShape } from "#workbench/app/ui/log-grid/index.ts";
 import { RestingLinks, arrowBetween, pathOf } from "./Lines.tsx";
 import { RingedServer } from "./RingedServer.tsx";
 import { pictureText } from "./picture.text.ts";

@@ -1,5 +1,5 @@
 /** A server inside its ring of votes, as the live graph draws it. */
-import type { Point } from "../../../viewer/core/base/index.ts";
+import type { Point } from "#viewer/core/base/index.ts";
 import {
   PALETTES,
   type RingVotes,
@@ -9,10 +9,10 @@ import {
   ringCount,
   ringParts,
   voteRing,
-} from "../../../viewer/core/picture/theme/index.ts";
-import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
-import { RingPaths } from "../../../workbench/app/ui/controls/index.ts";
-import { ServerShape } from "../../../workbench/app/ui/log-grid/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
+import { RingPaths } from "#workbench/app/ui/controls/index.ts";
+import { ServerShape } from "#workbench/app/ui/log-grid/index.ts";
 
 export function RingedServer(
   props: Point & { status: NodeStatus; radius: number; votes: RingVotes },

@@ -1,5 +1,5 @@
 /** Writes the value that a server's state machine holds inside the server's circle. */
-import { displayText } from "../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { SHOWN_KEY, type SimulatedNode } from "../simulation-view.ts";
 
 /** The width of a letter, in the units of the ring's layout. */

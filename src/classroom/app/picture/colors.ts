@@ -4,7 +4,7 @@ import {
   cssColor,
   statusCssColor,
   timerColors,
-} from "../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
 import { kindColor } from "./MovingParts.tsx";
 
 export function setPictureColors(): void {

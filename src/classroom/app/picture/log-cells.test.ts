@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { START, requireValue } from "../../../viewer/core/base/index.ts";
-import { replay, setupOf } from "../../core/simulation/index.ts";
+import { START, requireValue } from "#viewer/core/base/index.ts";
+import { replay, setupOf } from "#classroom/core/simulation/index.ts";
 import type { SimulatedNode, SimulationState } from "../simulation-view.ts";
 import { simulationState } from "../simulation/index.ts";
 import { findStep } from "../lessons/lesson-plans.ts";

@@ -1,8 +1,8 @@
 /**
  * Turns simulated logs into cells: which entries are committed, asked about, replaced or in flight.
  */
-import { type SerialMarks, serialMarksOf } from "../../../viewer/core/clients/index.ts";
-import type { LessonEntry, PlannedStep } from "../../core/lessons/index.ts";
+import { type SerialMarks, serialMarksOf } from "#viewer/core/clients/index.ts";
+import type { LessonEntry, PlannedStep } from "#classroom/core/lessons/index.ts";
 import type {
   SimulatedEntry,
   SimulatedMessage,

@@ -1,6 +1,6 @@
 /** Texts in the ring, the logs and their legend. */
-import { countOf } from "../../../viewer/core/base/index.ts";
-import type { RingVotes } from "../../../viewer/core/picture/theme/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
+import type { RingVotes } from "#viewer/core/picture/theme/index.ts";
 
 export const pictureText = {
   term: (term: number) => `term ${term}`,

@@ -1,6 +1,6 @@
 /** Places the clients' boxes in a ring, by the search that the graph uses. */
-import type { Point } from "../../../viewer/core/base/index.ts";
-import type { Box } from "../../../viewer/core/picture/layout/index.ts";
+import type { Point } from "#viewer/core/base/index.ts";
+import type { Box } from "#viewer/core/picture/layout/index.ts";
 import {
   type ClientBox,
   type ClientPlace,
@@ -9,8 +9,8 @@ import {
   findClientPlace,
   overlap,
   touches,
-} from "../../../viewer/core/picture/scene/index.ts";
-import type { ClientRequest } from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/picture/scene/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import { type RingLayout, type Segment, curveOf, firstCrossing } from "./ring-layout.ts";
 
 export interface RingClient {

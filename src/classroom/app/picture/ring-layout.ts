@@ -1,5 +1,5 @@
 /** Where the servers of a ring and their labels are, in sixteenths of the font size. */
-import { type Point, type Size, clamp } from "../../../viewer/core/base/index.ts";
+import { type Point, type Size, clamp } from "#viewer/core/base/index.ts";
 
 export interface RingLayout extends Size {
   /**

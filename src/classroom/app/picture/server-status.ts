@@ -1,5 +1,5 @@
 /** A server's role and status, as the ring and the logs show them. */
-import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
 import type { NetworkState, SimulatedNode, SimulationState } from "../simulation-view.ts";
 import { pictureText } from "./picture.text.ts";
 

@@ -1,5 +1,5 @@
 /** Maps time to positions along a `LeaderStrip`. Lengths are in layout units (see `useSize`). */
-import { clamp, firstIndexWhere } from "../../../viewer/core/base/index.ts";
+import { clamp, firstIndexWhere } from "#viewer/core/base/index.ts";
 import { em } from "./ring-layout.ts";
 
 export interface StripStop {

@@ -1,5 +1,5 @@
 /** Says how full the ring of an election timer is drawn. */
-import { clamp } from "../../../viewer/core/base/index.ts";
+import { clamp } from "#viewer/core/base/index.ts";
 
 interface Timer {
   readonly startedAt: number;

@@ -1,7 +1,7 @@
 /** The votes that the classroom draws as rings: those of candidates, and of a recent winner. */
 import { createContext, useEffect, useState } from "react";
-import type { RingVotes } from "../../../viewer/core/picture/theme/index.ts";
-import { majorityOf } from "../../../viewer/core/cluster/index.ts";
+import type { RingVotes } from "#viewer/core/picture/theme/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
 import {
   type DrawnCluster,
   type DrawnServer,

@@ -1,6 +1,6 @@
 /** Measures an element in layout units, which are sixteenths of its font size. */
 import { type RefObject, useLayoutEffect, useState } from "react";
-import type { Size } from "../../../viewer/core/base/index.ts";
+import type { Size } from "#viewer/core/base/index.ts";
 
 export function useSize(element: RefObject<Element | null>): Size {
   const [size, setSize] = useState<Size>({ width: 0, height: 0 });

@@ -1,8 +1,8 @@
 /** The playground's timeline of leaders and actions. Clicking or dragging it seeks. */
 import { useRef, useState } from "react";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { usePage, useAppStore } from "../../../workbench/app/ui/page/index.ts";
-import type { AppState } from "../../../workbench/app/store/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
 import { LeaderStrip, MARK_LANE, type StripItem, evenScale, useSize } from "../picture/index.ts";
 import { simulationOf } from "../simulation-view.ts";
 import { instantOf } from "../simulation/index.ts";

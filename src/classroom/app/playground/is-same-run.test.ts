@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type Run, encodeRun, seconds, setupOf } from "../../core/simulation/index.ts";
+import { type Run, encodeRun, seconds, setupOf } from "#classroom/core/simulation/index.ts";
 import { isSameRun } from "./is-same-run.ts";
 
 const FOUND: Run = {

@@ -1,5 +1,5 @@
 /** Tells whether the open run still matches a known run, or the user has acted differently. */
-import { type Run, decodeRun, encodeRun } from "../../core/simulation/index.ts";
+import { type Run, decodeRun, encodeRun } from "#classroom/core/simulation/index.ts";
 
 /** Compares the setups and actions of both runs, up to the end of the shorter one. */
 export function isSameRun(found: Run, runText: string | undefined): boolean {

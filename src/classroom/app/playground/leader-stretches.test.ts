@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import type { TimedExplanation } from "../simulation-view.ts";
 import { stretchesOf } from "./leader-stretches.ts";
 

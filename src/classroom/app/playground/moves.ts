@@ -1,7 +1,7 @@
 /** What each button and key of the playground does now, and to which server. */
-import type { HostActionType } from "../../core/simulation/index.ts";
-import type { AppState } from "../../../workbench/app/store/index.ts";
-import { selectionText } from "../../../workbench/app/ui/actions/index.ts";
+import type { HostActionType } from "#classroom/core/simulation/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
+import { selectionText } from "#workbench/app/ui/actions/index.ts";
 import {
   type SimulatedNode,
   type SimulationState,

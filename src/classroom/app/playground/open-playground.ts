@@ -5,8 +5,8 @@ import {
   runTextUntil,
   startOf,
   underRules,
-} from "../../core/exercises/index.ts";
-import type { NodeId } from "../../core/raft/index.ts";
+} from "#classroom/core/exercises/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
 import {
   type Microseconds,
   type Run,
@@ -15,9 +15,9 @@ import {
   encodeRun,
   milliseconds,
   runUntil,
-} from "../../core/simulation/index.ts";
-import { forgetOperatorView, readAddress } from "../../../workbench/app/browser/index.ts";
-import type { PlaygroundStart } from "../../../workbench/app/store/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { forgetOperatorView, readAddress } from "#workbench/app/browser/index.ts";
+import type { PlaygroundStart } from "#workbench/app/store/index.ts";
 import { type SimulationHost, showSimulation, simulatedTimeOf } from "../simulation/index.ts";
 import { isSameRun } from "./is-same-run.ts";
 import { continueStep, startPlayground } from "./playground-state.ts";

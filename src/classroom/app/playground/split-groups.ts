@@ -1,5 +1,5 @@
 /** Adds a partition to a network that may already be partitioned. */
-import { groupBy } from "../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { SimulationState } from "../simulation-view.ts";
 import { existingNodes } from "./use-simulation.ts";
 

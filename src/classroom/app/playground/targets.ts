@@ -1,5 +1,5 @@
 /** The servers that the playground's actions are aimed at. */
-import { inMilliseconds } from "../../core/simulation/index.ts";
+import { inMilliseconds } from "#classroom/core/simulation/index.ts";
 import type { SimulatedNode, SimulationState } from "../simulation-view.ts";
 
 export function isRunningLeader({ status, role }: SimulatedNode): boolean {

@@ -1,6 +1,6 @@
 /** Undo, for its key and all its buttons. */
-import { decodeRun } from "../../core/simulation/index.ts";
-import type { AppState, AppStore } from "../../../workbench/app/store/index.ts";
+import { decodeRun } from "#classroom/core/simulation/index.ts";
+import type { AppState, AppStore } from "#workbench/app/store/index.ts";
 import { controlsOf, simulationOf } from "../simulation-view.ts";
 import { captionLossOf, undoLoss } from "./captions/caption-loss.ts";
 import { isSameRun } from "./is-same-run.ts";

@@ -1,6 +1,6 @@
 /** Clears the selection once its server is not in the cluster, since no button could act on it. */
 import { useEffect } from "react";
-import { useActions, useAppStore } from "../../../workbench/app/ui/page/index.ts";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
 import { simulationOf } from "../simulation-view.ts";
 import { existingNodes } from "./use-simulation.ts";
 

@@ -2,8 +2,8 @@
 import {
   type TimeControls,
   useTimeControls,
-} from "../../../workbench/app/timeline/transport/time-controls.ts";
-import { usePage } from "../../../workbench/app/ui/page/index.ts";
+} from "#workbench/app/timeline/transport/time-controls.ts";
+import { usePage } from "#workbench/app/ui/page/index.ts";
 import { mustChoose } from "./captions/caption-state.ts";
 
 export function usePlayControls(): TimeControls {

@@ -1,13 +1,13 @@
 /**
  * The playground's keys. They are handled last, so that menus, captions and lectures take priority.
  */
-import { hasModifier } from "../../../viewer/app/input/key-press.ts";
-import { actionOf } from "../../../viewer/app/input/key-table.ts";
-import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../workbench/app/keys/keys.ts";
-import { needsOperatorView, passKeyOn } from "../../../workbench/app/keys/pass-key-on.ts";
-import { hasSelection } from "../../../workbench/app/store/index.ts";
-import { TEXT_FIELDS, useKeys, usePage } from "../../../workbench/app/ui/page/index.ts";
-import { runTimeKey } from "../../../workbench/app/timeline/transport/time-keys.ts";
+import { hasModifier } from "#viewer/app/input/key-press.ts";
+import { actionOf } from "#viewer/app/input/key-table.ts";
+import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "#workbench/app/keys/keys.ts";
+import { needsOperatorView, passKeyOn } from "#workbench/app/keys/pass-key-on.ts";
+import { hasSelection } from "#workbench/app/store/index.ts";
+import { TEXT_FIELDS, useKeys, usePage } from "#workbench/app/ui/page/index.ts";
+import { runTimeKey } from "#workbench/app/timeline/transport/time-keys.ts";
 import type { ProjectorView } from "../lessons/index.ts";
 import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";

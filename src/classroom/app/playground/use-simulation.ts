@@ -7,7 +7,7 @@ import {
   controlsOf,
   simulationOf,
 } from "../simulation-view.ts";
-import { useAppStore } from "../../../workbench/app/ui/page/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
 
 export interface OpenSimulation {
   readonly simulation: SimulationView;

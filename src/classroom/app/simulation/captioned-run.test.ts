@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { instant, requireValue } from "../../../viewer/core/base/index.ts";
-import { decodeRun, encodeRun, seconds } from "../../core/simulation/index.ts";
-import { SETUP, opened } from "../../../../tests/support/app/simulation-opened-fixture.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
+import { decodeRun, encodeRun, seconds } from "#classroom/core/simulation/index.ts";
+import { SETUP, opened } from "#tests/support/app/simulation-opened-fixture.ts";
 
 const CAPTIONS = [
   { at: 2_000_333, text: "one" },

@@ -1,11 +1,16 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { type TimedAction, encodeRun, milliseconds, setupOf } from "../../core/simulation/index.ts";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import {
+  type TimedAction,
+  encodeRun,
+  milliseconds,
+  setupOf,
+} from "#classroom/core/simulation/index.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { createFakeSink } from "#tests/support/app/fake-sink.ts";
 import type { SimulationView, TimedExplanation } from "../simulation-view.ts";
-import { fakeJob } from "../../../../tests/support/app/fake-job.ts";
-import { fakePort } from "../../../../tests/support/app/fake-port.ts";
+import { fakeJob } from "#tests/support/app/fake-job.ts";
+import { fakePort } from "#tests/support/app/fake-port.ts";
 import { createSimulation, newCluster } from "./simulation-source.ts";
 import { ExplanationLog } from "./scheduled-delivery.ts";
 

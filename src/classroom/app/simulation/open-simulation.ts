@@ -7,12 +7,12 @@ import {
   later,
   ok,
   since,
-} from "../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
-import { type SetupOptions, decodeRun } from "../../core/simulation/index.ts";
-import type { SessionController } from "../../../workbench/app/store/session-controller.ts";
-import type { BrowserEnvironment } from "../../../viewer/app/socket/index.ts";
-import type { Session, SourceName, AppStore } from "../../../workbench/app/store/index.ts";
+} from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import { type SetupOptions, decodeRun } from "#classroom/core/simulation/index.ts";
+import type { SessionController } from "#workbench/app/store/session-controller.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
+import type { Session, SourceName, AppStore } from "#workbench/app/store/index.ts";
 import {
   type SimulationControls,
   type SimulationView,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { opened } from "../../../../tests/support/app/simulation-opened-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { opened } from "#tests/support/app/simulation-opened-fixture.ts";
 
 describe("the past of a simulation", () => {
   it("shows the state at that time, pauses the simulation, and resumes it afterwards", () => {

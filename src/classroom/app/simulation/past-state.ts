@@ -2,8 +2,8 @@
  * The true state at the past instant in view. Sends one request at a time; if the user moves on
  * meanwhile, the next request is for the latest instant.
  */
-import type { Microseconds } from "../../core/simulation/index.ts";
-import type { PastView } from "../../../workbench/app/store/index.ts";
+import type { Microseconds } from "#classroom/core/simulation/index.ts";
+import type { PastView } from "#workbench/app/store/index.ts";
 import type { TimedExplanation } from "../simulation-view.ts";
 import type { EngineStatus } from "./engine-protocol.ts";
 import { simulatedTimeOf } from "./simulation-time.ts";

@@ -1,7 +1,13 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { type Cluster, EMPTY_CLUSTER, reduce } from "../../../viewer/core/cluster/index.ts";
-import { checkSetup, decodeRun, encodeRun, leaderOf, replay } from "../../core/simulation/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import {
+  checkSetup,
+  decodeRun,
+  encodeRun,
+  leaderOf,
+  replay,
+} from "#classroom/core/simulation/index.ts";
 import { playgroundRun } from "./playground-run.ts";
 
 function clusterOf(...states: readonly string[]): Cluster {

@@ -1,12 +1,12 @@
 /** A simulated cluster that starts like a live one: with its nodes, names and leader. */
-import { compareNames } from "../../../viewer/core/base/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
   isLeading,
   nameOf,
   isLearner,
-} from "../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   MAX_NODES,
   MAX_VOTERS,
@@ -15,7 +15,7 @@ import {
   type SetupOptions,
   milliseconds,
   setupOf,
-} from "../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 
 /** The default setup: slow enough to follow each message by eye. */
 export function classroomSetup(options: SetupOptions = {}): SimulationSetup {

@@ -1,6 +1,6 @@
 /// <reference types="vite/client" />
 /** Opens the simulation's worker, for the engine or for a job. */
-import { workerOpener } from "../../../workbench/app/ui/open-worker.ts";
+import { workerOpener } from "#workbench/app/ui/open-worker.ts";
 import type { EngineResponse, OpenJob, OpenPort } from "./engine-protocol.ts";
 import { default as workerUrl } from "./engine/worker.ts?worker&url";
 

@@ -1,7 +1,7 @@
 /** The last few runs that were replaced by others, and can be opened again. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Run } from "../../core/simulation/index.ts";
-import type { SavedRun } from "../../../workbench/app/store/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Run } from "#classroom/core/simulation/index.ts";
+import type { SavedRun } from "#workbench/app/store/index.ts";
 import { instantOf, simulatedTimeOf } from "./simulation-time.ts";
 
 const SAVED_RUN_LIMIT = 10;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
 import { runAddress } from "./run-address.ts";
 
 function written() {

@@ -1,5 +1,5 @@
 /** Keeps the current run in the page's address, with a delay when it changes often. */
-import type { BrowserEnvironment, Close } from "../../../viewer/app/socket/index.ts";
+import type { BrowserEnvironment, Close } from "#viewer/app/socket/index.ts";
 
 /**
  * Browsers allow about a hundred changes of the address in 30 s. So the first `BURST` changes are

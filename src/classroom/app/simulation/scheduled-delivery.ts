@@ -2,9 +2,9 @@
  * Holds what the engine has sent ahead of time, and delivers it when it is due. The engine works a
  * little ahead, so that the clock never waits for it.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import type { Microseconds } from "../../core/simulation/index.ts";
-import type { Sink } from "../../../workbench/app/sources/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Microseconds } from "#classroom/core/simulation/index.ts";
+import type { Sink } from "#workbench/app/sources/index.ts";
 import type { TimedExplanation } from "../simulation-view.ts";
 import type { EngineResponse, EngineStatus, TimedFrame } from "./engine-protocol.ts";
 import { instantOf } from "./simulation-time.ts";

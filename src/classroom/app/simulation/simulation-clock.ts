@@ -2,8 +2,8 @@
  * The simulation's clock in the page. It runs at its own speed, but never beyond what the engine
  * has simulated. After waiting for the engine it continues from there instead of catching up.
  */
-import { type Instant, START, instant } from "../../../viewer/core/base/index.ts";
-import { PlayheadClock } from "../../../workbench/core/history/playhead/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import { PlayheadClock } from "#workbench/core/history/playhead/index.ts";
 
 export class SimulationClock {
   readonly #playhead = new PlayheadClock(START);

@@ -1,15 +1,15 @@
 import { describe, expect, it, test } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { createTrace, decodeRun, replay } from "../../core/simulation/index.ts";
-import { CONTRACT, type SourceFixture } from "../../../../tests/support/app/source-contract.ts";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import type { JobEvent, RunRecording } from "../../../workbench/app/store/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createTrace, decodeRun, replay } from "#classroom/core/simulation/index.ts";
+import { CONTRACT, type SourceFixture } from "#tests/support/app/source-contract.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import type { JobEvent, RunRecording } from "#workbench/app/store/index.ts";
 import type { HuntProgress, HuntResult } from "../simulation-view.ts";
-import { fakeJob } from "../../../../tests/support/app/fake-job.ts";
-import { fakePort } from "../../../../tests/support/app/fake-port.ts";
-import { SETUP, opened } from "../../../../tests/support/app/simulation-opened-fixture.ts";
+import { fakeJob } from "#tests/support/app/fake-job.ts";
+import { fakePort } from "#tests/support/app/fake-port.ts";
+import { SETUP, opened } from "#tests/support/app/simulation-opened-fixture.ts";
 import { createSimulation, newCluster } from "./simulation-source.ts";
-import { FAULTS } from "../../core/raft/index.ts";
+import { FAULTS } from "#classroom/core/raft/index.ts";
 
 const FAULT = FAULTS.find(({ id }) => id === "minority-elects")!;
 

@@ -1,6 +1,6 @@
 /** Converts between a simulated world's time and the page's instants. */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { type Microseconds, inMilliseconds } from "../../core/simulation/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type Microseconds, inMilliseconds } from "#classroom/core/simulation/index.ts";
 
 export function instantOf(time: Microseconds): Instant {
   return instant(inMilliseconds(time));

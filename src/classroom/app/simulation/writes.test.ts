@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { opened } from "../../../../tests/support/app/simulation-opened-fixture.ts";
+import { opened } from "#tests/support/app/simulation-opened-fixture.ts";
 
 test.each(["pause", "play"] as const)("quick writes each add the next letter: %s", (mode) => {
   const { environment, controls, leader, view } = opened();

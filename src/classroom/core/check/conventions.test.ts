@@ -7,10 +7,10 @@ import {
   asks,
   checked,
   times,
-} from "../../../../tests/support/core/lab-script.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
-import { type Dialect, SoundRun } from "../../../../tests/support/core/sound-run.ts";
-import { randomFrom } from "../../../viewer/core/base/index.ts";
+} from "#tests/support/core/lab-script.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
+import { type Dialect, SoundRun } from "#tests/support/core/sound-run.ts";
+import { randomFrom } from "#viewer/core/base/index.ts";
 
 const PASSED = { passed: true };
 

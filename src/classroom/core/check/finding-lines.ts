@@ -1,5 +1,5 @@
 /** Writes findings and their proofs as lines of text. */
-import { evidenceText } from "../../../workbench/core/history/detect/violation.ts";
+import { evidenceText } from "#workbench/core/history/detect/violation.ts";
 import type { CheckResult } from "./findings.ts";
 
 /** Writes a finding for the terminal: what is wrong, and below it the messages that prove it. */

@@ -1,9 +1,6 @@
 /** The report of a check: its findings, and the tests that they belong to. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type {
-  MessageEvidence,
-  RuleKind,
-} from "../../../workbench/core/history/detect/violation.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { MessageEvidence, RuleKind } from "#workbench/core/history/detect/violation.ts";
 import type { CheckedRule, TestResult } from "../rules/index.ts";
 
 type CheckResultKind =

@@ -8,7 +8,7 @@ import {
   asks,
   checked,
   times,
-} from "../../../../tests/support/core/lab-script.ts";
+} from "#tests/support/core/lab-script.ts";
 
 /** A leads term 1, and B has its three entries. */
 const ELECTED = [asks("AB", 1, [0, 0], true), appends("AB", 1, [0, 0], [], true)];

@@ -8,7 +8,7 @@ import {
   asks,
   checked,
   times,
-} from "../../../../tests/support/core/lab-script.ts";
+} from "#tests/support/core/lab-script.ts";
 import { PrintedLineReader } from "../printed/index.ts";
 
 const found = (...steps: Step[]): string[] =>

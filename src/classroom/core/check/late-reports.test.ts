@@ -1,13 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { ORIGIN_FRAME } from "../../../viewer/core/protocol/index.ts";
-import {
-  type At,
-  checkText,
-  checked,
-  state,
-  update,
-} from "../../../../tests/support/core/check-fixture.ts";
-import { lateRun } from "../../../../tests/support/core/late-runs.ts";
+import { ORIGIN_FRAME } from "#viewer/core/protocol/index.ts";
+import { type At, checkText, checked, state, update } from "#tests/support/core/check-fixture.ts";
+import { lateRun } from "#tests/support/core/late-runs.ts";
 
 const sends = (from: string, to: string, details: string, payload: object): string =>
   JSON.stringify({

@@ -1,13 +1,7 @@
 import { expect, it } from "vitest";
-import {
-  type Step,
-  TEST,
-  appends,
-  asks,
-  checked,
-} from "../../../../tests/support/core/lab-script.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
-import { instant, randomFrom } from "../../../viewer/core/base/index.ts";
+import { type Step, TEST, appends, asks, checked } from "#tests/support/core/lab-script.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
+import { instant, randomFrom } from "#viewer/core/base/index.ts";
 import { PrintedLineReader } from "../printed/index.ts";
 import { StreamCheck } from "./stream-check.ts";
 import { ClusterReporter, createWorld, replay } from "../simulation/index.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { frameInLine } from "../printed/printed-line.ts";
-import { ORIGIN_FRAME } from "../../../viewer/core/protocol/index.ts";
+import { ORIGIN_FRAME } from "#viewer/core/protocol/index.ts";
 import { type CheckReport, StreamCheck } from "./stream-check.ts";
 
 /** A line, or a pause in milliseconds. */

@@ -7,9 +7,9 @@ import {
   state,
   findingsIn,
   update,
-} from "../../../../tests/support/core/check-fixture.ts";
-import { keepAlive } from "../../../../tests/support/core/messages.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
+} from "#tests/support/core/check-fixture.ts";
+import { keepAlive } from "#tests/support/core/messages.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 
 describe("the number of leaders", () => {
   const leadersIn = (...frames: readonly At[]): number => checked(...frames).leaders;

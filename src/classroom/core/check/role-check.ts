@@ -1,18 +1,14 @@
 /** Detects impossible changes of role, and facts that break the rules of Raft's Figure 2. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { NodeTracks } from "../../../workbench/core/history/detect/tracks/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { NodeTracks } from "#workbench/core/history/detect/tracks/index.ts";
 import { unproved } from "../rules/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
   isCandidate,
   nameOf,
-} from "../../../viewer/core/cluster/index.ts";
-import {
-  type EventMessage,
-  RaftFields,
-  electionKindOf,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type EventMessage, RaftFields, electionKindOf } from "#viewer/core/protocol/index.ts";
 import { type CheckResult, type CheckResults, LISTED_LIMIT } from "./findings.ts";
 
 /** What is known of a stream only at its end. */

@@ -8,7 +8,7 @@ import {
   state,
   findingsIn,
   update,
-} from "../../../../tests/support/core/check-fixture.ts";
+} from "#tests/support/core/check-fixture.ts";
 
 describe("two leaders", () => {
   test("without terms are noted, since a sound Raft has them in a partition", () => {

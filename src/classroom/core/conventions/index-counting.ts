@@ -1,5 +1,5 @@
 /** Infers where a program's log indexes count from, as the shift that makes them count from 1. */
-import type { LogPosition, RaftFields, Shift } from "../../../viewer/core/protocol/index.ts";
+import type { LogPosition, RaftFields, Shift } from "#viewer/core/protocol/index.ts";
 
 const KEPT_LIMIT = 100;
 

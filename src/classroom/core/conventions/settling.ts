@@ -2,7 +2,7 @@
  * Gives a reader the whole stream under one set of conventions. A live stream can't be read ahead,
  * so its opening is kept: when a message settles a convention, the reader starts over.
  */
-import type { Message } from "../../../viewer/core/protocol/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { Conventions } from "./conventions.ts";
 
 /**

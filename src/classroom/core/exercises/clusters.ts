@@ -1,6 +1,6 @@
 /** The clusters that exercises begin with, and what their checks ask about them. */
 
-import { listOf } from "../../../viewer/core/base/index.ts";
+import { listOf } from "#viewer/core/base/index.ts";
 import { type Membership, type NodeId, jointVoteResult } from "../raft/index.ts";
 import { type PlayedStep, SERVERS, committed, host } from "../lessons/index.ts";
 import {

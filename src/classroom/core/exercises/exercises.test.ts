@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { role } from "../lessons/condition.ts";
 import { read } from "../lessons/lesson.ts";
-import { solve } from "../../../../tests/support/core/exercise-solutions.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
+import { solve } from "#tests/support/core/exercise-solutions.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import {
   type PlayedStep,
   act,

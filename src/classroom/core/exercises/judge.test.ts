@@ -3,7 +3,7 @@ import { type PlayedStep, act, after, host } from "../lessons/index.ts";
 import { type Run, seconds } from "../simulation/index.ts";
 import { Judge, startOf } from "./judge.ts";
 import { NO_LEADER } from "./elections.ts";
-import { solve } from "../../../../tests/support/core/exercise-solutions.ts";
+import { solve } from "#tests/support/core/exercise-solutions.ts";
 
 const SOLVED = solve(NO_LEADER);
 const START = startOf(NO_LEADER);

@@ -1,5 +1,5 @@
 /** Judges a run by replaying it: nothing that a link claims is believed. */
-import { memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import { type StepEnd, playStep } from "../lessons/index.ts";
 import type { LogEntry } from "../raft/index.ts";
 import {

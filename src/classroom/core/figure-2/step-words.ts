@@ -1,5 +1,5 @@
 /** Says what a server was given and what it did, from the simulator's input and output alone. */
-import { listOf } from "../../../viewer/core/base/index.ts";
+import { listOf } from "#viewer/core/base/index.ts";
 import { NOBODY, type RaftMessage, lastIndex } from "../raft/index.ts";
 import { type NameOf, type Step, outcomeOf } from "./outcome.ts";
 import { entryRange } from "./rules.text.ts";

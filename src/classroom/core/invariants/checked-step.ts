@@ -1,5 +1,5 @@
 /** The input of a check, which is one node's step, and the violation that it may find. */
-import { listOf } from "../../../viewer/core/base/index.ts";
+import { listOf } from "#viewer/core/base/index.ts";
 import {
   type Disk,
   type Log,

@@ -1,5 +1,5 @@
 /** The five safety properties of the Raft paper's Figure 3. */
-import { capital } from "../../../viewer/core/base/index.ts";
+import { capital } from "#viewer/core/base/index.ts";
 import {
   type LogIndex,
   type NodeId,

@@ -11,8 +11,8 @@ import {
   seconds,
   setupOf,
 } from "../simulation/index.ts";
-import { explain } from "../../../../tests/support/core/explain/explain.ts";
-import type { Explanation } from "../../../../tests/support/core/explain/explanation-text.ts";
+import { explain } from "#tests/support/core/explain/explain.ts";
+import type { Explanation } from "#tests/support/core/explain/explanation-text.ts";
 
 /** A world that records the explanations of everything that happens. */
 function recorded(start: World): {

@@ -1,15 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { requireValue } from "../../../viewer/core/base/index.ts";
-import { TERM_COLORS } from "../../../viewer/core/picture/theme/index.ts";
-import { commitSentence } from "../../../workbench/core/stream/replicated-log/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { TERM_COLORS } from "#viewer/core/picture/theme/index.ts";
+import { commitSentence } from "#workbench/core/stream/replicated-log/index.ts";
 import { checkSetup, decodeRun, encodeRun, hostOf, replay } from "../simulation/index.ts";
 import { LESSONS } from "./catalogue.ts";
 import { reachedTerm, termsOf } from "./condition.ts";
 import { FIGURE_7, LOG_REPAIR } from "./log-repair.ts";
 import { FIGURE_8, COMMIT_OLD_TERMS } from "./commit-old-terms.ts";
 import { type LessonPlan, type PlannedStep, planLesson } from "./plan.ts";
-import { eventsOf } from "../../../../tests/support/core/explain/lesson-events.ts";
-import { transcriptOf } from "../../../../tests/support/core/transcript-fixture.ts";
+import { eventsOf } from "#tests/support/core/explain/lesson-events.ts";
+import { transcriptOf } from "#tests/support/core/transcript-fixture.ts";
 
 const PLANS = new Map(LESSONS.map((lesson) => [lesson.id, planLesson(lesson)]));
 

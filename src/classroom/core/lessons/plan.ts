@@ -2,8 +2,8 @@
  * Plays a lesson in advance to find out when each step begins and ends, and when each action
  * happens. The result is the same on every machine, so any step can be opened as a run.
  */
-import { assert } from "../../../viewer/core/base/index.ts";
-import type { ClientRequest } from "../../../viewer/core/protocol/index.ts";
+import { assert } from "#viewer/core/base/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import {
   type WorldFact,
   type FactListener,

@@ -1,5 +1,5 @@
 export { termInRuns } from "./known-log.ts";
-export type { LogColumn } from "../../../workbench/core/stream/replicated-log/index.ts";
+export type { LogColumn } from "#workbench/core/stream/replicated-log/index.ts";
 export { logColumns } from "./log-columns.ts";
 export { type ProofEntry, proofEntries } from "./proof-entries.ts";
 export { type CheckedRuns, RunReader } from "./run-reader.ts";

@@ -2,14 +2,14 @@
  * A node's log, as far as the node itself has shown it. Nothing is inferred from other nodes' logs,
  * because the program under test may break the rules that would allow that.
  */
-import type { LogPosition } from "../../../viewer/core/protocol/index.ts";
+import type { LogPosition } from "#viewer/core/protocol/index.ts";
 import {
   type TermRun,
   joined,
   overlay,
   termInRuns,
   within,
-} from "../../../workbench/core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 
 export { termInRuns };
 

@@ -3,7 +3,7 @@ import {
   type LogColumn,
   endsAround,
   joinColumns,
-} from "../../../workbench/core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 import type { KnownNodeState } from "./test-run.ts";
 
 /** Logs up to this length have a column for each entry. */

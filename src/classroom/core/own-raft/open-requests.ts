@@ -1,6 +1,6 @@
 /** Matches replies with their requests, to find the entries that a reply acknowledges. */
-import { type Instant, entryOf } from "../../../viewer/core/base/index.ts";
-import type { EventMessage, LogPosition, RaftFields } from "../../../viewer/core/protocol/index.ts";
+import { type Instant, entryOf } from "#viewer/core/base/index.ts";
+import type { EventMessage, LogPosition, RaftFields } from "#viewer/core/protocol/index.ts";
 
 interface SentEntries {
   readonly at: Instant;

@@ -1,5 +1,5 @@
 /** The log entries that a finding's proof names. */
-import type { MessageEvidence } from "../../../workbench/core/history/detect/violation.ts";
+import type { MessageEvidence } from "#workbench/core/history/detect/violation.ts";
 import type { TestRun } from "./test-run.ts";
 
 export interface ProofEntry {

@@ -1,12 +1,12 @@
 /** Builds a `TestRun` from the messages of one test: each node's state over time, and its news. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import { type ClusterNode, nameOf, statusOf } from "../../../viewer/core/cluster/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { type ClusterNode, nameOf, statusOf } from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   type NodeReport,
   type RaftFields,
   requestKindOf,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { Conventions } from "../conventions/index.ts";
 import { LEADER_KINDS, type TestMark } from "../printed/index.ts";
 import { type LogOwner, UNKNOWN_LOG, afterRestart, withEnd, withEntries } from "./known-log.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { PrintedLineReader } from "../printed/index.ts";
-import { ORIGIN_FRAME } from "../../../viewer/core/protocol/index.ts";
+import { ORIGIN_FRAME } from "#viewer/core/protocol/index.ts";
 import {
   RunReader,
   type TestRun,

@@ -1,10 +1,10 @@
 /** Reads the frames of a file of printed lines into its tests, each with its findings. */
-import { type Instant, START, instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
 import { type CheckReport, type CheckResult, StreamCheck } from "../check/index.ts";
 import { Settling } from "../conventions/index.ts";
-import { StreamState } from "../../../workbench/core/stream/stream-state/index.ts";
+import { StreamState } from "#workbench/core/stream/stream-state/index.ts";
 import { testMarkOf } from "../printed/index.ts";
-import { type Frame, type Message, decode } from "../../../viewer/core/protocol/index.ts";
+import { type Frame, type Message, decode } from "#viewer/core/protocol/index.ts";
 import { RunBuilder } from "./run-builder.ts";
 import type { TestRun } from "./test-run.ts";
 

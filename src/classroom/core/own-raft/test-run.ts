@@ -1,7 +1,7 @@
 /** One test of somebody's own Raft, as plain data over time. */
-import { type Instant, firstIndexWhere } from "../../../viewer/core/base/index.ts";
+import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
 import type { CheckResult } from "../check/index.ts";
-import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
 import type { Conventions } from "../conventions/index.ts";
 import type { KnownLog } from "./known-log.ts";
 

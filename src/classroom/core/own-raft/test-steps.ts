@@ -1,5 +1,5 @@
 /** Turns the lines that a test prints about itself into the steps of its run. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { TestMark } from "../printed/index.ts";
 import type { NodeGroups, TestRun } from "./test-run.ts";
 

@@ -1,5 +1,5 @@
 /** Marks a role that is inferred from a program's messages, and not reported by the node. */
-import type { NodeReport } from "../../../viewer/core/protocol/index.ts";
+import type { NodeReport } from "#viewer/core/protocol/index.ts";
 
 export const INFERRED = "|inferred";
 

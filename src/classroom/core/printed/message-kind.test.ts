@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Message, RaftFields, decode } from "../../../viewer/core/protocol/index.ts";
+import { type Message, RaftFields, decode } from "#viewer/core/protocol/index.ts";
 import { PrintedLineReader, isInferred } from "./index.ts";
 
 function messagesOf(...lines: readonly object[]): readonly Message[] {

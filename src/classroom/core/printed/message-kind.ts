@@ -4,7 +4,7 @@ import {
   type RaftFields,
   isReply,
   requestKindOf,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** The kinds of message that only a leader sends. */
 export const LEADER_KINDS: ReadonlySet<string> = new Set([

@@ -9,7 +9,7 @@ import {
   type RaftFields,
   isReply,
   requestKindOf,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { INFERRED } from "./inferred-role.ts";
 import { LEADER_KINDS } from "./message-kind.ts";
 import { type PrintedLine, frameOf, nodeChange } from "./printed-line.ts";

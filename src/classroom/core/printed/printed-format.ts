@@ -1,17 +1,13 @@
 /** Finds the messages among what a Raft program printed, and makes a recording of them. */
-import { countOf, instant } from "../../../viewer/core/base/index.ts";
+import { countOf, instant } from "#viewer/core/base/index.ts";
 import {
   LineSplitter,
   NO_TIMES,
   type PrintedFormat,
   STEP_MS,
-} from "../../../workbench/core/inputs/index.ts";
-import { ORIGIN_FRAME, decode } from "../../../viewer/core/protocol/index.ts";
-import {
-  LINE,
-  createLineWriter,
-  headerLine,
-} from "../../../workbench/core/stream/recording/index.ts";
+} from "#workbench/core/inputs/index.ts";
+import { ORIGIN_FRAME, decode } from "#viewer/core/protocol/index.ts";
+import { LINE, createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
 import { PrintedLineReader } from "./printed-line-reader.ts";
 import { frameInLine, isTorn } from "./printed-line.ts";
 

@@ -3,8 +3,8 @@
  * process of a cluster writes it when it starts, and so does each test of a suite: a new cluster
  * begins only if the line names a test, if the names differ, or if the terms begin again.
  */
-import { displayText } from "../../../viewer/core/base/index.ts";
-import { RaftFields } from "../../../viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { RaftFields } from "#viewer/core/protocol/index.ts";
 import { PrintedCluster } from "./printed-cluster.ts";
 import { type PrintedLine, readLine } from "./printed-line.ts";
 import { whySkipped, withPlainFailure } from "./unknown-keys.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { decode } from "../../../viewer/core/protocol/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import { frameInLine } from "./printed-line.ts";
 
 const messagesIn = (line: string): unknown =>

@@ -5,7 +5,7 @@
  * `{"from":"S1","to":"S2","kind":"request-vote","term":3}`, at the beginning of a cluster
  * `{"members":["S1","S2","S3"]}`, and what a test says.
  */
-import { type JsonObject, isObject, parseJson } from "../../../viewer/core/base/index.ts";
+import { type JsonObject, isObject, parseJson } from "#viewer/core/base/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -19,7 +19,7 @@ import {
   raftFacts,
   optionalText,
   parseNodeState,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { kindName, messageKindOf } from "./message-kind.ts";
 import { type TestMark, markEvent, markIn, readNodeName, readNodeNames } from "./test-marks.ts";
 

@@ -2,7 +2,7 @@
  * Marks are the lines that a test prints about itself and the nodes. In a stream a mark is an event
  * without source and target, so that every release lists it without drawing it.
  */
-import { type JsonObject, displayText } from "../../../viewer/core/base/index.ts";
+import { type JsonObject, displayText } from "#viewer/core/base/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -11,7 +11,7 @@ import {
   numberOf,
   ownField,
   optionalText,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 export type TestMark =
   | { readonly type: "test"; readonly name: string }

@@ -1,11 +1,6 @@
 /** Handles a test's line that has further keys, which may as well be a line of some logger. */
-import {
-  type JsonObject,
-  displayText,
-  isObject,
-  parseJson,
-} from "../../../viewer/core/base/index.ts";
-import { ownField } from "../../../viewer/core/protocol/index.ts";
+import { type JsonObject, displayText, isObject, parseJson } from "#viewer/core/base/index.ts";
+import { ownField } from "#viewer/core/protocol/index.ts";
 import { EXTRA_FIELDS, markIn } from "./test-marks.ts";
 
 const MARK_KEYS = ["failed", "test", "step", "start", "stop", "network", "passed", "members"];

@@ -1,9 +1,9 @@
 /** Who leads when a program prints its messages, but not its roles. */
 import { expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { frameInLine } from "./printed-line.ts";
-import { decode } from "../../../viewer/core/protocol/index.ts";
-import { EMPTY_CLUSTER, assess, reduce } from "../../../viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { EMPTY_CLUSTER, assess, reduce } from "#viewer/core/cluster/index.ts";
 
 /** What is known after a program has printed these lines. */
 function known(...lines: readonly object[]) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { firstIndex, lastIndex } from "./index.ts";
-import { TestNetwork } from "../../../../tests/support/core/network-fixture.ts";
+import { TestNetwork } from "#tests/support/core/network-fixture.ts";
 
 /** Node 3 missed the writes, and the leader has compacted the entries that it lacks. */
 function leftBehind(): TestNetwork {

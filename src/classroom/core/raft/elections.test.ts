@@ -11,7 +11,7 @@ import {
   ticksUntilDue,
   applyWrite,
 } from "./index.ts";
-import { TestNetwork, loneNode } from "../../../../tests/support/core/network-fixture.ts";
+import { TestNetwork, loneNode } from "#tests/support/core/network-fixture.ts";
 
 const request = (from: number, term: number, lastLogIndex = 0, lastLogTerm = 0): RaftMessage => ({
   type: "request-vote",

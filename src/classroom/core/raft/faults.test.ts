@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type FaultId, type RaftMessage, emptyDisk, membershipOf } from "./index.ts";
-import { type Changes, TestNetwork } from "../../../../tests/support/core/network-fixture.ts";
+import { type Changes, TestNetwork } from "#tests/support/core/network-fixture.ts";
 
 /** The result of a run in real Raft, and without one of its rules. */
 function both(fault: FaultId, run: (options: Changes) => unknown): readonly unknown[] {

@@ -8,7 +8,7 @@ import {
   membershipOf,
   ticksUntilDue,
 } from "./index.ts";
-import { TestNetwork } from "../../../../tests/support/core/network-fixture.ts";
+import { TestNetwork } from "#tests/support/core/network-fixture.ts";
 
 const add = (node: number): NodeChange => ({ type: "add-voter", node });
 const learn = (node: number): NodeChange => ({ type: "add-learner", node });

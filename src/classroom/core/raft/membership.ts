@@ -3,7 +3,7 @@
  * which the old and the new voters must both agree.
  */
 
-import { type Result, fail, ok } from "../../../viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import {
   type Membership,
   type MembershipChange,

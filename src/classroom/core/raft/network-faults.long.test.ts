@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { FAULTS, type FaultId, type RaftVariant } from "./index.ts";
-import { violationInRandomRun } from "../../../../tests/support/core/network-faults-fixture.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+import { violationInRandomRun } from "#tests/support/core/network-faults-fixture.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 describe("with random failures", () => {
   it.each(["paper", "etcd"] as const)("Raft keeps its properties by the rules of %s", (rules) => {

@@ -1,6 +1,6 @@
 /** A leader's view of one member's log, and how it replicates to it (paper, section 5.3). */
 
-import { firstIndexWhere } from "../../../viewer/core/base/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
 import { type NodeDraft, hasEtcdRpcs } from "./draft.ts";
 import type { MemberProgress } from "./node.ts";
 import type { LogIndex, NodeId } from "./log/types.ts";

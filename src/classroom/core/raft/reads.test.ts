@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { TestNetwork } from "../../../../tests/support/core/network-fixture.ts";
+import { TestNetwork } from "#tests/support/core/network-fixture.ts";
 
 const READ = { type: "read", context: "r" } as const;
 

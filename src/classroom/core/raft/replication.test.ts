@@ -12,7 +12,7 @@ import {
   restartNode,
   step,
 } from "./index.ts";
-import { TestNetwork, loneNode } from "../../../../tests/support/core/network-fixture.ts";
+import { TestNetwork, loneNode } from "#tests/support/core/network-fixture.ts";
 
 /** The disk of a node in a cluster of five, whose entries have these terms. */
 function diskOf(terms: readonly number[], term: number, voters = [1, 2, 3, 4, 5]): Disk {

@@ -1,6 +1,6 @@
 /** The four roles, and how a node changes between them (paper, Figure 4). */
 
-import { nextRandom } from "../../../viewer/core/base/index.ts";
+import { nextRandom } from "#viewer/core/base/index.ts";
 import { type NodeDraft, isBroken, isEtcd } from "./draft.ts";
 import { lastIndex } from "./log/log.ts";
 import { allMembersOf } from "./membership.ts";

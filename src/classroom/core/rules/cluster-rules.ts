@@ -1,12 +1,9 @@
 /** Passes the messages of one cluster to all rules, and keeps doubtful evidence out of proofs. */
 import type { Conventions } from "../conventions/index.ts";
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import { LEADER_KINDS, type TestMark } from "../printed/index.ts";
-import { type NodeReport, isReply, parseNodeState } from "../../../viewer/core/protocol/index.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../workbench/core/history/detect/violation.ts";
+import { type NodeReport, isReply, parseNodeState } from "#viewer/core/protocol/index.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import { ApplyRules } from "./safety/apply-rules.ts";
 import { type Rpc, Rpcs, type Sent, isLost } from "./evidence/rpcs.ts";
 import { ContactRules } from "./progress/contact-rules.ts";

@@ -1,8 +1,8 @@
 /** Which rules the messages allow to be checked, and what a program must add for the others. */
 import type { Conventions } from "../conventions/index.ts";
 import { LEADER_KINDS, type TestMark, isKnownKind } from "../printed/index.ts";
-import { type NodeReport, isReply, requestKindOf } from "../../../viewer/core/protocol/index.ts";
-import type { RuleKind } from "../../../workbench/core/history/detect/violation.ts";
+import { type NodeReport, isReply, requestKindOf } from "#viewer/core/protocol/index.ts";
+import type { RuleKind } from "#workbench/core/history/detect/violation.ts";
 import type { Sent } from "./evidence/rpcs.ts";
 import { whyUnsettled } from "./unsettled.ts";
 

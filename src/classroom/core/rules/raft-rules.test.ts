@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   PACES,
   advance,
@@ -10,10 +10,10 @@ import {
 } from "../simulation/index.ts";
 import { autopilotFor } from "../simulation/inputs/setup.ts";
 import { frameInLine } from "../printed/printed-line.ts";
-import { decode } from "../../../viewer/core/protocol/index.ts";
-import { type Violation, evidenceText } from "../../../workbench/core/history/detect/violation.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { type Violation, evidenceText } from "#workbench/core/history/detect/violation.ts";
 import { RaftRules } from "./raft-rules.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 type Line = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,5 @@
 /** The title, the section of the paper and the advice for each rule that is checked. */
-import type { RuleKind } from "../../../workbench/core/history/detect/violation.ts";
+import type { RuleKind } from "#workbench/core/history/detect/violation.ts";
 
 interface Rule {
   readonly title: string;

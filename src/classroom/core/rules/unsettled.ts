@@ -1,6 +1,6 @@
 /** Says which rules can't be checked, because one of the program's conventions is unknown. */
 import type { Conventions } from "../conventions/index.ts";
-import type { RuleKind } from "../../../workbench/core/history/detect/violation.ts";
+import type { RuleKind } from "#workbench/core/history/detect/violation.ts";
 
 const UNREAD =
   "The entries in append-entries can't be read. Print them as a list, each with its `term`.";

@@ -2,9 +2,9 @@
  * A table cell with a count of Raft groups. It draws a square for each, or a bar if there are many.
  */
 import type { CSSProperties } from "react";
-import { displayText, groupBy } from "../../../viewer/core/base/index.ts";
-import type { GroupChange } from "../../core/logs/index.ts";
-import { formatNumber } from "../../../workbench/app/ui/page/index.ts";
+import { displayText, groupBy } from "#viewer/core/base/index.ts";
+import type { GroupChange } from "#diagnosis/core/logs/index.ts";
+import { formatNumber } from "#workbench/app/ui/page/index.ts";
 import { groupsText as text } from "./groups.text.ts";
 import "./group-marks.css";
 

@@ -3,26 +3,21 @@
  * the latest problem.
  */
 import { useId, useMemo, useRef } from "react";
-import {
-  type Instant,
-  compareNames,
-  displayText,
-  isSameList,
-} from "../../../viewer/core/base/index.ts";
-import { memberState, problemsByMember } from "../../../workbench/core/problems/index.ts";
+import { type Instant, compareNames, displayText, isSameList } from "#viewer/core/base/index.ts";
+import { memberState, problemsByMember } from "#workbench/core/problems/index.ts";
 import {
   type AllGroups,
   type GroupChange,
   type GroupTally,
   beforeProblem,
   changesUpTo,
-} from "../../core/logs/index.ts";
-import { causesFirst } from "../../../workbench/core/stream/analysis/index.ts";
-import { isTakingPart, statusOf } from "../../../viewer/core/cluster/index.ts";
-import { StatusGlyph, shortLabel } from "../../../workbench/app/ui/controls/index.ts";
-import { usePassFocusOn } from "../../../workbench/app/ui/pass-focus-on.ts";
-import { dayOf, useSampled, useAppStore } from "../../../workbench/app/ui/page/index.ts";
-import { instantFormat, ongoingProblems } from "../../../workbench/app/store/index.ts";
+} from "#diagnosis/core/logs/index.ts";
+import { causesFirst } from "#workbench/core/stream/analysis/index.ts";
+import { isTakingPart, statusOf } from "#viewer/core/cluster/index.ts";
+import { StatusGlyph, shortLabel } from "#workbench/app/ui/controls/index.ts";
+import { usePassFocusOn } from "#workbench/app/ui/pass-focus-on.ts";
+import { dayOf, useSampled, useAppStore } from "#workbench/app/ui/page/index.ts";
+import { instantFormat, ongoingProblems } from "#workbench/app/store/index.ts";
 import { instantIn, timeIn } from "../log-times.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import { GroupMarks } from "./GroupMarks.tsx";

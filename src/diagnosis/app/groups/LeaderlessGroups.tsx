@@ -1,8 +1,8 @@
 /** The Raft groups without a leader, or without a known one. Each opens its own history. */
 import { useId } from "react";
-import { capital, displayText } from "../../../viewer/core/base/index.ts";
-import type { GroupTally } from "../../core/logs/index.ts";
-import { Button } from "../../../workbench/app/ui/controls/index.ts";
+import { capital, displayText } from "#viewer/core/base/index.ts";
+import type { GroupTally } from "#diagnosis/core/logs/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import { groupsText as text } from "./groups.text.ts";
 

@@ -1,6 +1,6 @@
 /** Texts of the view of all Raft groups. */
-import type { AllGroups } from "../../core/logs/index.ts";
-import { formatNumber } from "../../../workbench/app/store/format.text.ts";
+import type { AllGroups } from "#diagnosis/core/logs/index.ts";
+import { formatNumber } from "#workbench/app/store/format.text.ts";
 
 type Noun = AllGroups["noun"];
 

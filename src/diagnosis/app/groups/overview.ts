@@ -1,8 +1,8 @@
 /**
  * Sums up all Raft groups for the header and the timeline, instead of showing one group's leader.
  */
-import { describeGroupsStatus } from "../../core/answer/index.ts";
-import { displayText, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { describeGroupsStatus } from "#diagnosis/core/answer/index.ts";
+import { displayText, memoizeWeak } from "#viewer/core/base/index.ts";
 import {
   type AllGroups,
   type GroupTally,
@@ -10,9 +10,9 @@ import {
   changesUpTo,
   assessAllGroups,
   tallyAfter,
-} from "../../core/logs/index.ts";
-import { causesFirst } from "../../../workbench/core/stream/analysis/index.ts";
-import type { GroupsOverview } from "../../../workbench/app/store/session-logs.ts";
+} from "#diagnosis/core/logs/index.ts";
+import { causesFirst } from "#workbench/core/stream/analysis/index.ts";
+import type { GroupsOverview } from "#workbench/app/store/session-logs.ts";
 import { instantIn, timeIn } from "../log-times.ts";
 import { timelineGroupsOf } from "./timeline-groups.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { AllGroups, GroupChange, LogHistory } from "../../core/logs/index.ts";
+import type { AllGroups, GroupChange, LogHistory } from "#diagnosis/core/logs/index.ts";
 import { timelineGroupsOf } from "./timeline-groups.ts";
 
 const changes: readonly GroupChange[] = [

@@ -1,7 +1,7 @@
 /** All Raft groups on the timeline: how many have no leader, and how many each server leads. */
-import { firstIndexWhere } from "../../../viewer/core/base/index.ts";
-import type { AllGroups, GroupChange, LogHistory } from "../../core/logs/index.ts";
-import type { BandBar, TimelineGroups } from "../../../workbench/core/picture/timeline/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
+import type { AllGroups, GroupChange, LogHistory } from "#diagnosis/core/logs/index.ts";
+import type { BandBar, TimelineGroups } from "#workbench/core/picture/timeline/index.ts";
 import { instantIn } from "../log-times.ts";
 import { groupsText } from "./groups.text.ts";
 

@@ -1,11 +1,11 @@
 /** Says where a member's log has gaps, whose logs fill them, and what was assumed. */
-import { type Instant, displayText, listOf } from "../../../viewer/core/base/index.ts";
-import { possibleWriters } from "../../core/logs/index.ts";
+import { type Instant, displayText, listOf } from "#viewer/core/base/index.ts";
+import { possibleWriters } from "#diagnosis/core/logs/index.ts";
 import { logGapsOf } from "../log-times.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
-import { instantFormat } from "../../../workbench/app/store/index.ts";
+import { instantFormat } from "#workbench/app/store/index.ts";
 import { logsText } from "../logs.text.ts";
-import { useAppStore } from "../../../workbench/app/ui/page/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
 
 const LENGTH = 400;
 

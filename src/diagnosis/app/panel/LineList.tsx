@@ -1,10 +1,10 @@
 /** The list of log lines. It follows the playhead, and a chosen line moves the playhead. */
 import { useLayoutEffect, useRef } from "react";
-import { displayText, firstIndexWhere } from "../../../viewer/core/base/index.ts";
-import type { LinePlace } from "../../core/logs/index.ts";
+import { displayText, firstIndexWhere } from "#viewer/core/base/index.ts";
+import type { LinePlace } from "#diagnosis/core/logs/index.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import type { TimedLine } from "../raft-lines.ts";
-import { type AppState, instantFormat } from "../../../workbench/app/store/index.ts";
+import { type AppState, instantFormat } from "#workbench/app/store/index.ts";
 import { logsText } from "../logs.text.ts";
 import {
   dayOf,
@@ -12,8 +12,8 @@ import {
   useRowWindow,
   useSampled,
   useAppStore,
-} from "../../../workbench/app/ui/page/index.ts";
-import { Button } from "../../../workbench/app/ui/controls/index.ts";
+} from "#workbench/app/ui/page/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
 import { chooseLine, isSameLine } from "./line-choice.ts";
 import { useMessages } from "./use-messages.ts";
 

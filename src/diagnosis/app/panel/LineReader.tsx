@@ -1,13 +1,13 @@
 /** A line as it is in its file, with the lines around it. */
 import { useEffect, useMemo, useState } from "react";
-import { displayText } from "../../../viewer/core/base/index.ts";
-import type { LinePlace } from "../../core/logs/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { LinePlace } from "#diagnosis/core/logs/index.ts";
 import type { LogLine, OpenedLogs } from "../opened-logs.ts";
 import { LineTimes } from "../raft-lines.ts";
 import { logsText } from "../logs.text.ts";
-import { CopyButton } from "../../../workbench/app/ui/CopyButton.tsx";
-import { useActions } from "../../../workbench/app/ui/page/index.ts";
-import { Button, IconButton } from "../../../workbench/app/ui/controls/index.ts";
+import { CopyButton } from "#workbench/app/ui/CopyButton.tsx";
+import { useActions } from "#workbench/app/ui/page/index.ts";
+import { Button, IconButton } from "#workbench/app/ui/controls/index.ts";
 import { chooseLine } from "./line-choice.ts";
 
 const AROUND = 20;

@@ -1,13 +1,13 @@
 /** The lines that prove an incident's reason, or point to it. Each opens in its file. */
 import type { ComponentProps } from "react";
-import { displayText, instant } from "../../../viewer/core/base/index.ts";
-import { addressOfLogLine } from "../../../workbench/app/browser/links.ts";
-import type { Explanation } from "../../../viewer/core/protocol/index.ts";
+import { displayText, instant } from "#viewer/core/base/index.ts";
+import { addressOfLogLine } from "#workbench/app/browser/links.ts";
+import type { Explanation } from "#viewer/core/protocol/index.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import { raftLinesOf } from "../raft-lines.ts";
 import { logsText } from "../logs.text.ts";
-import { useActions } from "../../../workbench/app/ui/page/index.ts";
-import { Button } from "../../../workbench/app/ui/controls/index.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
 import { isSameLine, openLine } from "./line-choice.ts";
 import { useMessages } from "./use-messages.ts";
 import "./log-evidence.css";

@@ -1,9 +1,9 @@
 /** The list from which the user chooses one Raft group, or all of them. */
 import { useState } from "react";
-import { displayText } from "../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import { logsText } from "../logs.text.ts";
-import { Button, Icon, SearchField } from "../../../workbench/app/ui/controls/index.ts";
+import { Button, Icon, SearchField } from "#workbench/app/ui/controls/index.ts";
 import "./log-groups.css";
 
 const text = logsText.groups;

@@ -1,12 +1,12 @@
 /** The panel of the original log lines: searched, filtered, and in step with the playhead. */
 import { useEffect, useMemo, useState } from "react";
-import { readAddress } from "../../../workbench/app/browser/index.ts";
+import { readAddress } from "#workbench/app/browser/index.ts";
 import { type SearchProgress, searchLines } from "../search-lines.ts";
 import { type TimedLine, raftLinesOf } from "../raft-lines.ts";
 import { type OpenedLogs, selectOpenedLogs } from "../opened-logs.ts";
 import { logsText } from "../logs.text.ts";
-import { useActions, useAppStore } from "../../../workbench/app/ui/page/index.ts";
-import { SearchField, Select } from "../../../workbench/app/ui/controls/index.ts";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
+import { SearchField, Select } from "#workbench/app/ui/controls/index.ts";
 import { LineList } from "./LineList.tsx";
 import { LineReader } from "./LineReader.tsx";
 import { MemberLogs } from "./MemberLogs.tsx";

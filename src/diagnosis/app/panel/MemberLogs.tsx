@@ -1,13 +1,13 @@
 /** Lists the members' logs, their gaps, and how far their clocks were apart. */
 import { useState } from "react";
-import { displayText } from "../../../viewer/core/base/index.ts";
-import type { LogMember } from "../../core/logs/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { LogMember } from "#diagnosis/core/logs/index.ts";
 import { instantIn } from "../log-times.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
-import { instantFormat } from "../../../workbench/app/store/index.ts";
+import { instantFormat } from "#workbench/app/store/index.ts";
 import { logsText } from "../logs.text.ts";
-import { useAppStore } from "../../../workbench/app/ui/page/index.ts";
-import { Button, Icon } from "../../../workbench/app/ui/controls/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
+import { Button, Icon } from "#workbench/app/ui/controls/index.ts";
 import { GapNotes } from "./GapNotes.tsx";
 
 const text = logsText.members;

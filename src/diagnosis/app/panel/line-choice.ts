@@ -1,9 +1,9 @@
 /** Lets cards and lists choose a log line, which the panel of log lines then shows. */
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import type { LinePlace, LogHistory } from "../../core/logs/index.ts";
-import { START, instant } from "../../../viewer/core/base/index.ts";
-import type { Evidence } from "../../../viewer/core/protocol/index.ts";
-import type { LogLineActions, ShownFact } from "../../../workbench/app/store/session-logs.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import type { LinePlace, LogHistory } from "#diagnosis/core/logs/index.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import type { Evidence } from "#viewer/core/protocol/index.ts";
+import type { LogLineActions, ShownFact } from "#workbench/app/store/session-logs.ts";
 import { type TimedLine, lineOf } from "../raft-lines.ts";
 
 /** Opens the log panel at the line behind a message or a change of role. */

@@ -1,8 +1,8 @@
 /** The texts of a few lines, read from their files when they come into view. */
 import { useEffect, useState } from "react";
-import { type LinePlace, type LogHistory, unfolded, unwrap } from "../../core/logs/index.ts";
+import { type LinePlace, type LogHistory, unfolded, unwrap } from "#diagnosis/core/logs/index.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
-import { displayText } from "../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 
 /** The message of each line, in the order of `lines`. It is undefined until it has been read. */
 export function useMessages(

@@ -1,8 +1,8 @@
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { zipOf } from "../../../../tests/support/core/index.ts";
+import { zipOf } from "#tests/support/core/index.ts";
 import { readerOf } from "../line-file.ts";
-import { readFiles } from "../../../shell/open/read-files.ts";
+import { readFiles } from "#shell/open/read-files.ts";
 
 const LOG = '{"level":"info","ts":"2026-01-05T10:00:01.2Z","msg":"a became leader at term 2"}\n';
 

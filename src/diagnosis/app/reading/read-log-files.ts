@@ -1,7 +1,12 @@
 /** Reads logs and their history, and keeps the texts that mention Raft, to show their lines. */
-import { type Unexplained, reportOfLogs, answerOf, warningsOf } from "../../core/answer/index.ts";
-import { displayText } from "../../../viewer/core/base/index.ts";
-import { InputError, type InputText, type LogTexts } from "../../../workbench/core/inputs/index.ts";
+import {
+  type Unexplained,
+  reportOfLogs,
+  answerOf,
+  warningsOf,
+} from "#diagnosis/core/answer/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { InputError, type InputText, type LogTexts } from "#workbench/core/inputs/index.ts";
 import {
   type ReadLogs,
   type ReadOptions,
@@ -12,9 +17,9 @@ import {
   recordingText,
   stepsBackNotes,
   wholeHistoryOf,
-} from "../../core/logs/index.ts";
+} from "#diagnosis/core/logs/index.ts";
 import type { HistoryChoice, ReadHistory } from "../opened-logs.ts";
-import type { OpenedFile } from "../../../workbench/app/store/index.ts";
+import type { OpenedFile } from "#workbench/app/store/index.ts";
 
 /** A history that can be played. */
 export interface PlayableHistory extends ReadHistory {

@@ -1,7 +1,7 @@
 /** The workers that read some of the log files while the first worker reads the others. */
-import { type ThreadEvent, type Threads, readAlone } from "../../core/logs/index.ts";
-import type { OpenedFile } from "../../../workbench/app/store/index.ts";
-import { namedBytes } from "../../../workbench/app/files/reading/blob-bytes.ts";
+import { type ThreadEvent, type Threads, readAlone } from "#diagnosis/core/logs/index.ts";
+import type { OpenedFile } from "#workbench/app/store/index.ts";
+import { namedBytes } from "#workbench/app/files/reading/blob-bytes.ts";
 
 export interface SideRequest extends OpenedFile {
   readonly type: "aside";

@@ -1,7 +1,7 @@
 /** The answer to “what is wrong?”, in the order in which the terminal and the report give it. */
-import { countOf } from "../../../viewer/core/base/index.ts";
-import { inAnswerOrder } from "../../../workbench/core/problems/index.ts";
-import { type Problem, originTraits } from "../../../viewer/core/protocol/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
+import { inAnswerOrder } from "#workbench/core/problems/index.ts";
+import { type Problem, originTraits } from "#viewer/core/protocol/index.ts";
 import type { Report } from "./report.ts";
 import type { AnswerClock } from "./answer-clock.ts";
 import {

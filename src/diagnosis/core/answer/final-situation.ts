@@ -3,8 +3,8 @@ import {
   type Situation,
   causesFirst,
   isOfAbsentMember,
-} from "../../../workbench/core/stream/analysis/index.ts";
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/stream/analysis/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { hasWonAlone } from "../logs/index.ts";
 import type { Report } from "./report.ts";
 

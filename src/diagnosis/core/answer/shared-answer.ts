@@ -4,7 +4,7 @@ import {
   statusWithoutQuotes,
   warningWithoutText,
   withoutQuotes,
-} from "../../../workbench/core/stream/sharing/index.ts";
+} from "#workbench/core/stream/sharing/index.ts";
 import { type Answer, answerOf } from "./answer.ts";
 import type { Unexplained } from "./parts/unexplained.ts";
 import type { Report } from "./report.ts";

@@ -3,8 +3,8 @@
  * many Raft groups, the history covers the servers and their metadata group, and lists only the
  * leaders of the other groups.
  */
-import { groupBy, mapSome } from "../../../viewer/core/base/index.ts";
-import type { ProblemFinding } from "../../../workbench/core/problems/index.ts";
+import { groupBy, mapSome } from "#viewer/core/base/index.ts";
+import type { ProblemFinding } from "#workbench/core/problems/index.ts";
 import { factRecord } from "./read/records/fact-record.ts";
 import { type LogEvidence, clustersIn, isOfGroup, logEvidenceOf } from "./place/log-evidence.ts";
 import { withoutUnusedStores } from "./place/unused-stores.ts";

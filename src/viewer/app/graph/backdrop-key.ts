@@ -2,8 +2,8 @@
  * Tells whether a scene needs repainting. Many reports change the cluster but not its picture, as
  * when a member's log grows.
  */
-import { CIRCLE_LIMIT } from "../../core/picture/layout/index.ts";
-import { type Scene, arrowColor } from "../../core/picture/scene/index.ts";
+import { CIRCLE_LIMIT } from "#viewer/core/picture/layout/index.ts";
+import { type Scene, arrowColor } from "#viewer/core/picture/scene/index.ts";
 
 /**
  * Scenes with the same key look the same, apart from their packets. A large scene has no key, and

@@ -2,9 +2,9 @@
  * Shows packets as elements above the canvas, each with one animation of `transform`. The browser's
  * compositor moves them, so no script runs and no canvas is drawn while they fly.
  */
-import type { Instant } from "../../core/base/index.ts";
-import { type Flight, pointOn } from "../../core/picture/scene/index.ts";
-import type { ThemeName } from "../../core/picture/theme/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { type Flight, pointOn } from "#viewer/core/picture/scene/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
 import { drawPacketOn, drawnDirection } from "../paint/index.ts";
 import { MOST_AT_ONCE, MOST_IN_BURST } from "./flight-limit.ts";
 

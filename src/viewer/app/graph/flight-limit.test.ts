@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createScene } from "../../core/picture/scene/scene.ts";
+import { createScene } from "#viewer/core/picture/scene/scene.ts";
 import { FlightLimit } from "./flight-limit.ts";
 
 /** Whether packets are elements, for one count of packets a second. */

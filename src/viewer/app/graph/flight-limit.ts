@@ -1,5 +1,5 @@
 /** Decides whether packets are few enough to be elements; more are cheaper to paint on the canvas. */
-import type { Scene } from "../../core/picture/scene/index.ts";
+import type { Scene } from "#viewer/core/picture/scene/index.ts";
 
 /** The most elements in steady traffic. A round of heartbeats among five nodes has 8 packets. */
 const MOST_STEADY = 12;

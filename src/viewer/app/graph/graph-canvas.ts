@@ -2,9 +2,9 @@
  * Puts a scene on the screen. Nodes and edges are painted on the canvas. Packets are too, except in
  * slow motion and light live traffic, where they are elements that the browser animates.
  */
-import type { Instant } from "../../core/base/index.ts";
-import { packetSize } from "../../core/picture/scene/index.ts";
-import type { ShownTimers } from "../../core/picture/overlays/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { packetSize } from "#viewer/core/picture/scene/index.ts";
+import type { ShownTimers } from "#viewer/core/picture/overlays/index.ts";
 import { FlightLayer } from "./flight-layer.ts";
 import { FlightLimit } from "./flight-limit.ts";
 import { LabelCovers, findTextsInTheWay } from "./label-covers.ts";

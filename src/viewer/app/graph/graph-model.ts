@@ -1,9 +1,9 @@
 /** All that the graph knows of the page around it, and what it offers to that page. */
-import type { Instant, NodePosition } from "../../core/base/index.ts";
-import type { Layout, NodePair } from "../../core/picture/layout/index.ts";
-import type { Scene, Shown } from "../../core/picture/scene/index.ts";
-import type { ThemeName } from "../../core/picture/theme/index.ts";
-import type { EventLog } from "../../core/event-log/index.ts";
+import type { Instant, NodePosition } from "#viewer/core/base/index.ts";
+import type { Layout, NodePair } from "#viewer/core/picture/layout/index.ts";
+import type { Scene, Shown } from "#viewer/core/picture/scene/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 
 type Positions = ReadonlyMap<string, NodePosition>;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { FakeHost } from "../../../../tests/support/app/fake-host.ts";
+import { FakeHost } from "#tests/support/app/fake-host.ts";
 import { listenToKeys } from "./intents.ts";
 
 function stage() {

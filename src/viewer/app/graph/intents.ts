@@ -1,6 +1,6 @@
 /** Turns gestures and keys on the stage into actions: select, pin, and move the camera. */
-import { type Point, type Size, clamp } from "../../core/base/index.ts";
-import type { NodePair } from "../../core/picture/layout/index.ts";
+import { type Point, type Size, clamp } from "#viewer/core/base/index.ts";
+import type { NodePair } from "#viewer/core/picture/layout/index.ts";
 import { isRepeatedClick } from "../input/double-click.ts";
 import { bindKeys } from "../input/key-table.ts";
 import { GRAPH_KEYS } from "./graph-keys.ts";

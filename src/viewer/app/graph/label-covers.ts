@@ -2,8 +2,8 @@
  * Keeps texts readable while animated packets (flight-layer.ts) pass over the canvas. Each text in
  * their way gets a cover: a copy of its pixels, on a layer above the packets.
  */
-import { CIRCLE_LIMIT } from "../../core/picture/layout/index.ts";
-import { type Scene, type SceneLabel, touches } from "../../core/picture/scene/index.ts";
+import { CIRCLE_LIMIT } from "#viewer/core/picture/layout/index.ts";
+import { type Scene, type SceneLabel, touches } from "#viewer/core/picture/scene/index.ts";
 import type { ScenePainter } from "../paint/index.ts";
 
 /**

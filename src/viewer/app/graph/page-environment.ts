@@ -1,7 +1,7 @@
 /** Watches the settings that affect a canvas: its size, theme, pixel ratio and reduced motion. */
 import { isFramed } from "../input/focus.ts";
-import { type Size, clamp } from "../../core/base/index.ts";
-import type { ThemeName } from "../../core/picture/theme/index.ts";
+import { type Size, clamp } from "#viewer/core/base/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
 
 export interface PageEnvironment {
   /** The canvas's size in units of the picture. A unit is a CSS pixel at the default text size. */

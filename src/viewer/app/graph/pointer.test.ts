@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { FakeHost } from "../../../../tests/support/app/fake-host.ts";
+import { FakeHost } from "#tests/support/app/fake-host.ts";
 import { type PointerIntents, listenToPointer } from "./pointer.ts";
 
 /** A stage with a node at its left half; what was understood, in order. */

@@ -2,7 +2,7 @@
  * Turns mouse, pen, touch and wheel events into intents such as drag, pan and zoom. The graph, the
  * sequence and the timeline all use it. Positions are in units of the picture.
  */
-import { type Point, distance } from "../../core/base/index.ts";
+import { type Point, distance } from "#viewer/core/base/index.ts";
 import { isExtraClick } from "../input/double-click.ts";
 
 interface PointerPress {

@@ -1,6 +1,6 @@
 /** Words what the rings and the discs show of votes, for screen readers. */
-import type { Scene, SceneRing } from "../../core/picture/scene/index.ts";
-import { majorityOf } from "../../core/cluster/index.ts";
+import type { Scene, SceneRing } from "#viewer/core/picture/scene/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
 
 export function ringTextsOf({ rings, votes, nodes }: Scene): string {
   return [

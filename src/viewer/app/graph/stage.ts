@@ -5,9 +5,9 @@
  * browser animates the packets.
  */
 import { moveFocus } from "../input/focus.ts";
-import { type Instant, clamp } from "../../core/base/index.ts";
-import { type Layout, createLayout } from "../../core/picture/layout/index.ts";
-import type { Scene } from "../../core/picture/scene/index.ts";
+import { type Instant, clamp } from "#viewer/core/base/index.ts";
+import { type Layout, createLayout } from "#viewer/core/picture/layout/index.ts";
+import type { Scene } from "#viewer/core/picture/scene/index.ts";
 import { GraphCanvas } from "./graph-canvas.ts";
 import type { GraphModel, GraphSession, Stage } from "./graph-model.ts";
 import { type StageIntents, createIntents, listenToHost } from "./intents.ts";

@@ -2,8 +2,8 @@
  * Turns what is shown into a scene for each frame, and finds nodes in that scene. Positions
  * come from core/picture/layout (d3-force); edges and packets from core/picture/scene.
  */
-import { type Point, type Size, compareNames } from "../../core/base/index.ts";
-import { CIRCLE_LIMIT, type Layout, type NodePair } from "../../core/picture/layout/index.ts";
+import { type Point, type Size, compareNames } from "#viewer/core/base/index.ts";
+import { CIRCLE_LIMIT, type Layout, type NodePair } from "#viewer/core/picture/layout/index.ts";
 import {
   type ComposedScene,
   type PictureInput,
@@ -16,8 +16,8 @@ import {
   nodeUnder,
   springsOf,
   toWorld,
-} from "../../core/picture/scene/index.ts";
-import type { Cluster } from "../../core/cluster/index.ts";
+} from "#viewer/core/picture/scene/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import type { GraphSession } from "./graph-model.ts";
 import type { Viewport } from "./viewport.ts";
 

@@ -1,7 +1,7 @@
 /** Shows the ring that expands around a new leader. The browser animates it, without repainting. */
-import type { Instant } from "../../core/base/index.ts";
-import { type ComposedScene, SWEEP_MS, sweepLook } from "../../core/picture/scene/index.ts";
-import { PALETTES } from "../../core/picture/theme/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { type ComposedScene, SWEEP_MS, sweepLook } from "#viewer/core/picture/scene/index.ts";
+import { PALETTES } from "#viewer/core/picture/theme/index.ts";
 
 const AGES = [0, 0.125, 0.25, 0.375, 0.5, 0.625, 0.75, 0.875, 1];
 

@@ -4,15 +4,19 @@
  * compositor turns it, so no script runs and no canvas is drawn. Gaps in the background's colour
  * make a part of the ring dashed.
  */
-import type { Scene } from "../../core/picture/scene/index.ts";
-import { type SceneTimer, TICKS, composeTimers } from "../../core/picture/scene/compose-timers.ts";
+import type { Scene } from "#viewer/core/picture/scene/index.ts";
+import {
+  type SceneTimer,
+  TICKS,
+  composeTimers,
+} from "#viewer/core/picture/scene/compose-timers.ts";
 import {
   PALETTES,
   type ThemeName,
   timerColors,
   timerGaps,
-} from "../../core/picture/theme/index.ts";
-import type { ShownTimers } from "../../core/picture/overlays/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import type { ShownTimers } from "#viewer/core/picture/overlays/index.ts";
 import type { StagedFrame } from "./staged-session.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Finds the place for the tooltip of the node under the pointer. */
-import type { Size } from "../../core/base/index.ts";
-import type { SceneNodes } from "../../core/picture/scene/index.ts";
+import type { Size } from "#viewer/core/base/index.ts";
+import type { SceneNodes } from "#viewer/core/picture/scene/index.ts";
 import type { StageControls } from "./graph-model.ts";
 
 /** The gap between a node and its tooltip. */

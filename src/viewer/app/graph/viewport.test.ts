@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../core/cluster/index.ts";
-import { createLayout } from "../../core/picture/layout/index.ts";
-import { INITIAL_CAMERA } from "../../core/picture/scene/index.ts";
-import { toScreen } from "../../core/picture/scene/camera.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { createLayout } from "#viewer/core/picture/layout/index.ts";
+import { INITIAL_CAMERA } from "#viewer/core/picture/scene/index.ts";
+import { toScreen } from "#viewer/core/picture/scene/camera.ts";
 import { type Viewport, createViewport } from "./viewport.ts";
 
 const SIZE = { width: 800, height: 600 };

@@ -2,8 +2,8 @@
  * The graph's camera. It keeps the whole cluster in view until the user pans or zooms, and a part
  * of it after that.
  */
-import type { Point, Size } from "../../core/base/index.ts";
-import type { Layout } from "../../core/picture/layout/index.ts";
+import type { Point, Size } from "#viewer/core/base/index.ts";
+import type { Layout } from "#viewer/core/picture/layout/index.ts";
 import {
   type Camera,
   INITIAL_CAMERA,
@@ -13,7 +13,7 @@ import {
   panCamera,
   isSameCamera,
   zoomOnNodes,
-} from "../../core/picture/scene/index.ts";
+} from "#viewer/core/picture/scene/index.ts";
 
 export type Viewport = ReturnType<typeof createViewport>;
 

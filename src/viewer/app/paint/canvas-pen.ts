@@ -1,5 +1,5 @@
 /** The pen that draws on a canvas. */
-import type { Point, Size } from "../../core/base/index.ts";
+import type { Point, Size } from "#viewer/core/base/index.ts";
 import type {
   Look,
   Pen,
@@ -8,8 +8,8 @@ import type {
   TextLook,
   Trace,
   Tracer,
-} from "../../core/picture/pen/pen.ts";
-import { FONT } from "../../core/picture/theme/index.ts";
+} from "#viewer/core/picture/pen/pen.ts";
+import { FONT } from "#viewer/core/picture/theme/index.ts";
 
 const ALIGN = { start: "left", middle: "center", end: "right" } as const;
 const SOLID: readonly number[] = [];

@@ -8,8 +8,8 @@ import {
   NODE_FLAG,
   type Scene,
   packetSize,
-} from "../../core/picture/scene/index.ts";
-import { NODE_STATUSES, PALETTES, type Palette } from "../../core/picture/theme/index.ts";
+} from "#viewer/core/picture/scene/index.ts";
+import { NODE_STATUSES, PALETTES, type Palette } from "#viewer/core/picture/theme/index.ts";
 import { nodeLabelOf } from "./node-label.ts";
 import { DETAIL } from "./packet-glyph.ts";
 import { type Raster, type Sprite, blit } from "./raster.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { PALETTES, timerColors } from "../../core/picture/theme/index.ts";
+import { PALETTES, timerColors } from "#viewer/core/picture/theme/index.ts";
 import { drawTimer } from "./draw-timer.ts";
 import { createRaster, pixelOf } from "./raster.ts";
 

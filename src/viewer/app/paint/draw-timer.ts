@@ -1,7 +1,7 @@
 /** Draws an election timer's ring into a raster, as it is at one instant. */
-import { clamp } from "../../core/base/index.ts";
-import type { PaintedTimer } from "../../core/picture/scene/scene.ts";
-import { type Palette, timerColors, timerGaps } from "../../core/picture/theme/index.ts";
+import { clamp } from "#viewer/core/base/index.ts";
+import type { PaintedTimer } from "#viewer/core/picture/scene/scene.ts";
+import { type Palette, timerColors, timerGaps } from "#viewer/core/picture/theme/index.ts";
 import { type Raster, mixPixels, pixelOf } from "./raster.ts";
 import { markTiles } from "./tiles.ts";
 

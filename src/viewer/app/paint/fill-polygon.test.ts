@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import type { Point } from "../../core/base/index.ts";
+import type { Point } from "#viewer/core/base/index.ts";
 import { fillPolygon } from "./fill-polygon.ts";
 import { createRaster } from "./raster.ts";
 

@@ -1,5 +1,5 @@
 /** Fills a polygon on a raster, with smooth edges. */
-import { type Point, clamp } from "../../core/base/index.ts";
+import { type Point, clamp } from "#viewer/core/base/index.ts";
 import { alphaRampOf } from "./draw-lines.ts";
 import { type Raster, blendOver } from "./raster.ts";
 import { markTiles } from "./tiles.ts";

@@ -1,7 +1,7 @@
 /** Paints a packet around (0, 0): the shape of its kind, hollow for a reply, and its tail. */
-import type { Pen } from "../../core/picture/pen/pen.ts";
-import { paintVoteMark } from "../../core/picture/pen/symbols.ts";
-import { DIRECTIONS } from "../../core/picture/scene/index.ts";
+import type { Pen } from "#viewer/core/picture/pen/pen.ts";
+import { paintVoteMark } from "#viewer/core/picture/pen/symbols.ts";
+import { DIRECTIONS } from "#viewer/core/picture/scene/index.ts";
 import {
   PALETTES,
   type ThemeName,
@@ -10,7 +10,7 @@ import {
   kindStyle,
   packetPath,
   voteOfKind,
-} from "../../core/picture/theme/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
 import { canvasPen } from "./canvas-pen.ts";
 
 const FULL_CIRCLE = 2 * Math.PI;

@@ -2,10 +2,15 @@
  * Paints a small scene with the canvas's own calls. That is for moving nodes, where no pixel of the
  * last frame can be kept: the script only lists the shapes, and a GPU can do the rest.
  */
-import { CIRCLE_LIMIT } from "../../core/picture/layout/index.ts";
-import { strokesOf } from "../../core/picture/pen/pen.ts";
-import { type Scene, packetSize } from "../../core/picture/scene/index.ts";
-import { NODE_STATUSES, PALETTES, timerColors, timerGaps } from "../../core/picture/theme/index.ts";
+import { CIRCLE_LIMIT } from "#viewer/core/picture/layout/index.ts";
+import { strokesOf } from "#viewer/core/picture/pen/pen.ts";
+import { type Scene, packetSize } from "#viewer/core/picture/scene/index.ts";
+import {
+  NODE_STATUSES,
+  PALETTES,
+  timerColors,
+  timerGaps,
+} from "#viewer/core/picture/theme/index.ts";
 import { canvasPen, measuredWidth } from "./canvas-pen.ts";
 import { paintSceneLines } from "./draw-backdrop.ts";
 import { isForemost } from "./draw-sprites.ts";

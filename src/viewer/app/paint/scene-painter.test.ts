@@ -1,11 +1,11 @@
 import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { instant } from "../../core/base/index.ts";
-import { NODE_FLAG, type Scene } from "../../core/picture/scene/index.ts";
-import { createScene } from "../../core/picture/scene/scene.ts";
-import { FakeCanvas, FakeImageData } from "../../../../tests/support/app/fake-canvas.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { NODE_FLAG, type Scene } from "#viewer/core/picture/scene/index.ts";
+import { createScene } from "#viewer/core/picture/scene/scene.ts";
+import { FakeCanvas, FakeImageData } from "#tests/support/app/fake-canvas.ts";
 import { ScenePainter } from "./index.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const SIZE = { width: 230, height: 170 };
 

@@ -4,8 +4,8 @@
  * they covered. While everything moves, the changed rows are cleared and drawn again. The buffers
  * are divided into tiles (tiles.ts), and only changed tiles are copied to the screen.
  */
-import { PALETTES } from "../../core/picture/theme/index.ts";
-import type { Scene, SceneLabel } from "../../core/picture/scene/index.ts";
+import { PALETTES } from "#viewer/core/picture/theme/index.ts";
+import type { Scene, SceneLabel } from "#viewer/core/picture/scene/index.ts";
 import { BlitLog } from "./blit-log.ts";
 import { drawBackdrop } from "./draw-backdrop.ts";
 import { drawOverlay, drawPackets } from "./draw-sprites.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { FakeCanvas } from "../../../../tests/support/app/fake-canvas.ts";
+import { FakeCanvas } from "#tests/support/app/fake-canvas.ts";
 import type { NodeLabel } from "./node-label.ts";
 import { createSpriteCache } from "./sprite-cache.ts";
 

@@ -1,6 +1,6 @@
 /** Draws each sprite once and caches it by what it shows. A cache that is full is cleared. */
-import { NODE_STATUSES, type ThemeName } from "../../core/picture/theme/index.ts";
-import { DIRECTIONS, type SceneStamp } from "../../core/picture/scene/index.ts";
+import { NODE_STATUSES, type ThemeName } from "#viewer/core/picture/theme/index.ts";
+import { DIRECTIONS, type SceneStamp } from "#viewer/core/picture/scene/index.ts";
 import { canvasPen, measuredWidth } from "./canvas-pen.ts";
 import { type NodeGlyph, glyphReach, paintGlyph } from "./node-glyph.ts";
 import { type NodeLabel, labelReach, paintLabel } from "./node-label.ts";

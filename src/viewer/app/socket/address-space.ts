@@ -3,7 +3,7 @@
  * more private address space (https://wicg.github.io/local-network-access/), and from https to
  * `ws://` (https://w3c.github.io/webappsec-mixed-content/).
  */
-import { hasBlockedPort } from "../../core/relay/index.ts";
+import { hasBlockedPort } from "#viewer/core/relay/index.ts";
 
 /** `unknown`: a host name that can't be classified without a DNS lookup. */
 export type AddressSpace = "loopback" | "local" | "public" | "unknown";

@@ -9,7 +9,7 @@ import {
   maskSecrets,
   parseAddresses,
   splitAddresses,
-} from "../../core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import { addressSpaceOf } from "./address-space.ts";
 
 const DEFAULT_PORT = 10_100;

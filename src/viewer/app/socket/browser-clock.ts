@@ -1,5 +1,5 @@
 /** The browser's clock and timers, which all connections of a page share. */
-import { DELAY_TICK_MS, OwnDelay } from "../../core/base/index.ts";
+import { DELAY_TICK_MS, OwnDelay } from "#viewer/core/base/index.ts";
 import type { Close } from "./connection.ts";
 import type { EnvironmentChange } from "./environment.ts";
 import { SleepClock } from "./sleep-clock.ts";

@@ -1,6 +1,6 @@
 /** A connection to an exporter as its user sees it: frames, a clock and a status. */
-import type { Duration, Instant } from "../../core/base/index.ts";
-import type { DecodeError, Frame } from "../../core/protocol/index.ts";
+import type { Duration, Instant } from "#viewer/core/base/index.ts";
+import type { DecodeError, Frame } from "#viewer/core/protocol/index.ts";
 
 /** Stops whatever returned this function. It is safe to call twice. */
 export type Close = () => void;

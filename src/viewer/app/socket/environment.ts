@@ -1,7 +1,7 @@
 /** The parts of the browser that the page uses (clock, network, sockets); tests replace them. */
-import type { OwnDelay } from "../../core/base/index.ts";
-import { type DecodeError, notTextSentence } from "../../core/protocol/index.ts";
-import type { ExporterLink, PageAccess, StreamPosition } from "../../core/relay/index.ts";
+import type { OwnDelay } from "#viewer/core/base/index.ts";
+import { type DecodeError, notTextSentence } from "#viewer/core/protocol/index.ts";
+import type { ExporterLink, PageAccess, StreamPosition } from "#viewer/core/relay/index.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
 import type { Close } from "./connection.ts";
 

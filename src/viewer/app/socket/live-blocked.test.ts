@@ -1,10 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  LOOPBACK,
-  REMOTE,
-  openLiveSource,
-  retryDelay,
-} from "../../../../tests/support/app/live-fixture.ts";
+import { LOOPBACK, REMOTE, openLiveSource, retryDelay } from "#tests/support/app/live-fixture.ts";
 
 const SECURE = { protocol: "https:", hostname: "raftglass.example" };
 

@@ -1,9 +1,5 @@
 import { describe, expect, test } from "vitest";
-import {
-  backoffDelays,
-  connectLiveSource,
-  retryDelay,
-} from "../../../../tests/support/app/live-fixture.ts";
+import { backoffDelays, connectLiveSource, retryDelay } from "#tests/support/app/live-fixture.ts";
 
 describe("a connection that ends", () => {
   test.each([

@@ -1,9 +1,9 @@
 /** An exporter that refuses the page can be reached through the command that serves the page. */
 import { expect, it } from "vitest";
-import { FakeEnvironment, FakeSocket } from "../../../../tests/support/app/fake-environment.ts";
-import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
-import { LOOPBACK, retryDelay } from "../../../../tests/support/app/live-fixture.ts";
-import type { PageAccess } from "../../core/relay/index.ts";
+import { FakeEnvironment, FakeSocket } from "#tests/support/app/fake-environment.ts";
+import { createFakeSink } from "#tests/support/app/fake-sink.ts";
+import { LOOPBACK, retryDelay } from "#tests/support/app/live-fixture.ts";
+import type { PageAccess } from "#viewer/core/relay/index.ts";
 import type { StreamProxy } from "./environment.ts";
 import { liveSource } from "./live.ts";
 

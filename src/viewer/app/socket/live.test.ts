@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { createFakeSink } from "#tests/support/app/fake-sink.ts";
 import {
   LOOPBACK,
   REMOTE,
@@ -8,7 +8,7 @@ import {
   connectLiveSource,
   openLiveSource,
   retryDelay,
-} from "../../../../tests/support/app/live-fixture.ts";
+} from "#tests/support/app/live-fixture.ts";
 import { liveSource } from "./live.ts";
 
 describe("connecting", () => {

@@ -1,6 +1,6 @@
 /** The live source: one WebSocket to an exporter at a time, opened again when it breaks. */
-import { type Instant, duration, instant } from "../../core/base/index.ts";
-import { type ExporterLink, RELAY_PARAMETER, holdsState } from "../../core/relay/index.ts";
+import { type Instant, duration, instant } from "#viewer/core/base/index.ts";
+import { type ExporterLink, RELAY_PARAMETER, holdsState } from "#viewer/core/relay/index.ts";
 import { type ConnectionLimits, connectionLimitsOf } from "./address-space.ts";
 import type { BrowserEnvironment, LocalNetworkPermission } from "./environment.ts";
 import {

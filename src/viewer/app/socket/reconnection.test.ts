@@ -1,11 +1,11 @@
 /** Random lives of a live source: what must hold whatever the network, the user and chance do. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { createFakeSink } from "#tests/support/app/fake-sink.ts";
 import { liveSource } from "./live.ts";
 import type { Connection, SourceStatus } from "./connection.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 type Act = (environment: FakeEnvironment, open: Connection) => void;
 

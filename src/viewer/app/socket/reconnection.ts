@@ -2,8 +2,8 @@
  * The state machine of a connection: it decides when to connect, to wait and to give up.
  * `backoff.ts` in core/base says how long to wait.
  */
-import { type Instant, backoffDelay, duration, later, since } from "../../core/base/index.ts";
-import { failuresAfter } from "../../core/relay/index.ts";
+import { type Instant, backoffDelay, duration, later, since } from "#viewer/core/base/index.ts";
+import { failuresAfter } from "#viewer/core/relay/index.ts";
 import type { ConnectionLimits } from "./address-space.ts";
 import type { LocalNetworkPermission, SocketClosed } from "./environment.ts";
 import type { BlockedReason, OfflineReason, SourceStatus } from "./connection.ts";

@@ -4,9 +4,9 @@ import {
   writeBookmark,
   writeFramesHeader,
   writeState,
-} from "../../core/relay/index.ts";
+} from "#viewer/core/relay/index.ts";
 import type { RelayMemory, SocketHandlers } from "./environment.ts";
-import { FakeEnvironment, FakeSocket } from "../../../../tests/support/app/fake-environment.ts";
+import { FakeEnvironment, FakeSocket } from "#tests/support/app/fake-environment.ts";
 import { CONNECT_MS } from "./reconnection.ts";
 import { SILENCE_LIMIT_MS, HANDSHAKE_MS, RelayedSocket } from "./relayed-socket.ts";
 

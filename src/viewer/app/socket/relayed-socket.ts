@@ -1,6 +1,6 @@
 /** A connection to a relay in its own sub-protocol, which resumes where the last one ended. */
-import { type OwnDelay, countOf, displayText } from "../../core/base/index.ts";
-import { EXCERPT_LENGTH, type DecodeError } from "../../core/protocol/index.ts";
+import { type OwnDelay, countOf, displayText } from "#viewer/core/base/index.ts";
+import { EXCERPT_LENGTH, type DecodeError } from "#viewer/core/protocol/index.ts";
 import {
   type ExporterLink,
   type FramesPacket,
@@ -10,7 +10,7 @@ import {
   createPacketReader,
   positionText,
   readPast,
-} from "../../core/relay/index.ts";
+} from "#viewer/core/relay/index.ts";
 import { BROKEN, type RelayMemory, type SocketClosed, type SocketHandlers } from "./environment.ts";
 import type { Close } from "./connection.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
 import type { Route } from "./route.ts";
 import { PROBE_MS } from "./environment.ts";
 import { watchForRestart } from "./restart-watch.ts";

@@ -10,7 +10,7 @@ import {
   type ExporterLink,
   FIRST_MESSAGE_TIMEOUT_MS,
   type SocketEvents,
-} from "../../core/relay/index.ts";
+} from "#viewer/core/relay/index.ts";
 import {
   BROKEN,
   type BrowserEnvironment,

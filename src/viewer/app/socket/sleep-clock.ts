@@ -6,7 +6,7 @@
  * A time of day that is set forward looks the same, unless an exporter's frames keep coming right
  * through the jump. So while frames come, a long jump counts only once they stop.
  */
-import { decode, SHORTEST_GAP_MS } from "../../core/protocol/index.ts";
+import { decode, SHORTEST_GAP_MS } from "#viewer/core/protocol/index.ts";
 import type { TimeSpan } from "./environment.ts";
 
 /** If the time of day jumps ahead of the page's own clock by more than this, the machine slept. */

@@ -5,7 +5,7 @@
  *
  * Being busy is no sign: a slow page that paints all the time keeps up while its turns have room.
  */
-import { clamp } from "../../core/base/index.ts";
+import { clamp } from "#viewer/core/base/index.ts";
 import type { TimeSpan } from "./environment.ts";
 
 /** The message that the page posts to itself, to learn when a turn has ended. */

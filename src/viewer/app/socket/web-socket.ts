@@ -1,6 +1,6 @@
 /** Opens the browser's WebSocket, and hands on the text of each frame. */
-import { binaryFrameText } from "../../core/protocol/index.ts";
-import { withPast } from "../../core/relay/index.ts";
+import { binaryFrameText } from "#viewer/core/protocol/index.ts";
+import { withPast } from "#viewer/core/relay/index.ts";
 import { clock, delay, now, timer } from "./browser-clock.ts";
 import type { Close } from "./connection.ts";
 import {

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { PRINTED_SECRETS } from "../../../../tests/support/core/printed-secrets.ts";
+import { PRINTED_SECRETS } from "#tests/support/core/printed-secrets.ts";
 import { maskField, maskSecrets } from "./secrets.ts";
 import { displayText } from "./text.ts";
 

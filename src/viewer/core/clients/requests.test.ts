@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { SEED } from "../../../../tests/support/core/seed.ts";
+import { SEED } from "#tests/support/core/seed.ts";
 import { instant } from "../base/index.ts";
 import { type Cluster, EMPTY_CLUSTER, markStale, reduce, snapshotFrame } from "../cluster/index.ts";
 import { type ClientRequest, decode, redactFrame } from "../protocol/index.ts";

@@ -6,8 +6,8 @@ import {
   prototypes,
   seededRandom,
   wireTexts,
-} from "../../../../tests/support/core/index.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+} from "#tests/support/core/index.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const FRAMES = shortOrLong(20_000, 250_000);
 

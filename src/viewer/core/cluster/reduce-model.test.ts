@@ -6,13 +6,13 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type Instant, instant } from "../base/index.ts";
 import { type Message, decode, encode } from "../protocol/index.ts";
-import { anyMessage, captureFrames } from "../../../../tests/support/core/index.ts";
+import { anyMessage, captureFrames } from "#tests/support/core/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
 import { closeDraft, openDraft } from "./draft.ts";
 import { markStale } from "./stale.ts";
 import { apply, reduce } from "./reduce.ts";
-import { NaiveReader, type Step } from "../../../../tests/support/core/naive-reader-fixture.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+import { NaiveReader, type Step } from "#tests/support/core/naive-reader-fixture.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 function stateOf(cluster: Cluster): object {
   const nodes = [...cluster.nodes.values()].map((node) => ({

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
-import { CAPTURE, anyValidMessage, captureFrames } from "../../../../tests/support/core/index.ts";
+import { CAPTURE, anyValidMessage, captureFrames } from "#tests/support/core/index.ts";
 import { decode } from "./decode.ts";
 import { type Dialect, encode } from "./encode.ts";
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { positionOfGreeting } from "../../../../tests/support/relay/client-log.ts";
+import { positionOfGreeting } from "#tests/support/relay/client-log.ts";
 import { writeGreeting } from "./greeting.ts";
 import {
   readPacket,

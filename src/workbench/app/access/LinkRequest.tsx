@@ -1,9 +1,9 @@
 /** Asks for the link with the token, when the page's server refuses the page. */
 import { useId, useState } from "react";
 import { useStore } from "zustand";
-import { withoutPunctuation } from "../../../viewer/core/base/index.ts";
+import { withoutPunctuation } from "#viewer/core/base/index.ts";
 import { readAddress, readMetaTag } from "../browser/index.ts";
-import { isUrl } from "../../../viewer/app/socket/index.ts";
+import { isUrl } from "#viewer/app/socket/index.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { AddressField, Button } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";

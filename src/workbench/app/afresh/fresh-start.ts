@@ -2,12 +2,12 @@
  * Remembers when the viewer pressed “Start afresh”. Exporters send their last elections (their
  * "past") on every connection, which would bring the cleared history back.
  */
-import { isObject } from "../../../viewer/core/base/index.ts";
-import { pastSince } from "../../core/stream/merge/past-since.ts";
-import type { Frame } from "../../../viewer/core/protocol/index.ts";
-import { readPast, writePast } from "../../../viewer/core/relay/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
+import { pastSince } from "#workbench/core/stream/merge/past-since.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
+import { readPast, writePast } from "#viewer/core/relay/index.ts";
 import { readStoredJson } from "../browser/index.ts";
-import { withoutToken } from "../../../viewer/app/socket/index.ts";
+import { withoutToken } from "#viewer/app/socket/index.ts";
 
 /**
  * Maps each exporter's URL to the Unix time, by the source's clock, at which the viewer last

@@ -1,6 +1,6 @@
 /** The other names of `?exporter=`, and `&port=`. */
 import { expect, test } from "vitest";
-import { parseExporters } from "../../../viewer/app/socket/index.ts";
+import { parseExporters } from "#viewer/app/socket/index.ts";
 import { withoutAliases } from "./exporter-aliases.ts";
 import { readAddress, withSource } from "./page-address.ts";
 

@@ -2,7 +2,7 @@
  * Turns the parameters that people guess, such as `?host=a&port=1`, into `?exporter=`. The page
  * does this before it reads its address, so that its guards and links know only one parameter.
  */
-import { joinAddresses, splitAddresses } from "../../../viewer/core/base/index.ts";
+import { joinAddresses, splitAddresses } from "#viewer/core/base/index.ts";
 
 /** If an address has several of these, the first in this list counts. */
 const NAMES = ["exporter", "host", "ws", "url", "server"];

@@ -1,5 +1,5 @@
 /** Builds links to recordings, simulation runs and lectures. */
-import { withoutPunctuation } from "../../../viewer/core/base/index.ts";
+import { withoutPunctuation } from "#viewer/core/base/index.ts";
 import { serverFacts } from "../sources/index.ts";
 import {
   LECTURE_RUN,

@@ -2,8 +2,8 @@
  * Reads and writes the page's URL. Only this folder knows its `?parameters` and the formats that
  * may follow `#`.
  */
-import { joinAddresses, withoutPunctuation } from "../../../viewer/core/base/index.ts";
-import { exportersIn, withoutToken } from "../../../viewer/app/socket/index.ts";
+import { joinAddresses, withoutPunctuation } from "#viewer/core/base/index.ts";
+import { exportersIn, withoutToken } from "#viewer/app/socket/index.ts";
 import type { LessonPlace } from "../store/index.ts";
 import { showAddress } from "./screen-history.ts";
 

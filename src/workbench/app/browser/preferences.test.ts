@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { NodePosition } from "../../../viewer/core/base/index.ts";
-import { parseExporter } from "../../../viewer/app/socket/index.ts";
+import type { NodePosition } from "#viewer/core/base/index.ts";
+import { parseExporter } from "#viewer/app/socket/index.ts";
 import { type SourceName, RECENT_LIMIT } from "../store/index.ts";
 import { createPreferences } from "./index.ts";
 

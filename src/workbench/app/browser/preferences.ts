@@ -1,6 +1,6 @@
 /** Loads and saves the viewer's preferences, such as the theme, recent hosts and node positions. */
-import type { NodePosition } from "../../../viewer/core/base/index.ts";
-import { parseExporters, withoutToken } from "../../../viewer/app/socket/index.ts";
+import type { NodePosition } from "#viewer/core/base/index.ts";
+import { parseExporters, withoutToken } from "#viewer/app/socket/index.ts";
 import { type SourceName, type PreferenceStorage, RECENT_LIMIT } from "../store/index.ts";
 import { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
 import { createStoredValue } from "./stored-value.ts";

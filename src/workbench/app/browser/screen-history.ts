@@ -5,7 +5,7 @@
  *
  * An entry also holds *notes*: small facts that are not for a link, but must outlast a reload.
  */
-import { isObject } from "../../../viewer/core/base/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
 
 type NoteName =
   /** The names of the files that a reload has closed. */

@@ -1,5 +1,5 @@
 /** Adapts a link to a lesson's step, a lecture or a run for use in a saved file or an iframe. */
-import { isLoopbackUrl } from "../../../viewer/app/socket/index.ts";
+import { isLoopbackUrl } from "#viewer/app/socket/index.ts";
 import { LECTURE_RUN, readAddress } from "./page-address.ts";
 
 const OF_LECTURE: ReadonlySet<string> = new Set(["lecture", "run"]);

@@ -2,7 +2,7 @@
  * Moves the token of the page's server from the link into the browser's storage. Unlike a cookie,
  * that storage belongs to one port, and the browser sends it nowhere.
  */
-import { isObject } from "../../../viewer/core/base/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
 import type { TokenStorage } from "../sources/index.ts";
 import { readAddress, updateAddress } from "./page-address.ts";
 import { readNote, writeNote } from "./screen-history.ts";

@@ -2,12 +2,12 @@
 import { useEffect, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import { duration, displayText } from "../../../viewer/core/base/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { duration, displayText } from "#viewer/core/base/index.ts";
 import { type Capture, captureOf } from "./capture.ts";
 import { KEPT_BYTES } from "./closed-sessions.ts";
 import type { SavedSession } from "./session-storage.ts";
-import { hostAndPort } from "../../../viewer/app/socket/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
 import { captureText } from "./capture.text.ts";
 import { usePassFocusOn } from "../ui/pass-focus-on.ts";
 import { usePage } from "../ui/page/index.ts";

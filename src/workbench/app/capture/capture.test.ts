@@ -1,17 +1,17 @@
 import { describe, expect, it, vi } from "vitest";
-import { decode, encode } from "../../../viewer/core/protocol/index.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { Journal } from "../../core/stream/journal/index.ts";
-import { StreamState } from "../../core/stream/stream-state/index.ts";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { fakeSession } from "../../../../tests/support/app/fake-session.ts";
+import { decode, encode } from "#viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { Journal } from "#workbench/core/stream/journal/index.ts";
+import { StreamState } from "#workbench/core/stream/stream-state/index.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { fakeSession } from "#tests/support/app/fake-session.ts";
 import { type Session, type SourceName, createAppStore, Attachments } from "../store/index.ts";
 import type { Tap } from "../sources/index.ts";
-import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
-import { FakeOutput } from "../../../../tests/support/app/fake-output.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
+import { FakeOutput } from "#tests/support/app/fake-output.ts";
 import { MemoryStorage } from "./memory-storage.ts";
 import { Capture } from "./capture.ts";
-import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 
 const FIVE = encode({
   type: "state",

@@ -1,5 +1,5 @@
 /** Texts of the Record button, and of the offer to reopen the last session. */
-import { type Duration, displayText, formatDuration } from "../../../viewer/core/base/index.ts";
+import { type Duration, displayText, formatDuration } from "#viewer/core/base/index.ts";
 import { formatBytes, formatCount } from "../store/format.text.ts";
 
 const fileName = (name: string): string => displayText(name, 80);

@@ -3,7 +3,7 @@
  * reopening the session on the next visit.
  */
 import { type StoreApi, createStore } from "zustand/vanilla";
-import { LINE, type RecordingHeader } from "../../core/stream/recording/index.ts";
+import { LINE, type RecordingHeader } from "#workbench/core/stream/recording/index.ts";
 import type { StoredRecording } from "../files/open/index.ts";
 import { freshStartOf } from "../afresh/fresh-start.ts";
 import { followStored, writeStored } from "../browser/index.ts";
@@ -11,7 +11,7 @@ import { captureText } from "./capture.text.ts";
 import type { SessionRecording } from "./closed-sessions.ts";
 import { watchLeaving } from "./leaving.ts";
 import { type SavedPast, createServedEnvironment } from "../sources/index.ts";
-import { hostAndPort, withoutToken } from "../../../viewer/app/socket/index.ts";
+import { hostAndPort, withoutToken } from "#viewer/app/socket/index.ts";
 import {
   type TimeMarker,
   type Session,

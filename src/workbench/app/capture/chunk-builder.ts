@@ -4,8 +4,8 @@
  *
  * If lines have to be dropped, their chunk's number is left out, so that readers see the hole.
  */
-import { type Instant, START, instant } from "../../../viewer/core/base/index.ts";
-import { LINE, createLineWriter } from "../../core/stream/recording/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import { LINE, createLineWriter } from "#workbench/core/stream/recording/index.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 
 /**

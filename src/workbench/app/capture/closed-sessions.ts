@@ -1,7 +1,7 @@
 /** The saved sessions that no tab writes any more: which of them are kept, and how one is read. */
-import { instant } from "../../../viewer/core/base/index.ts";
-import { LINE, createLineWriter, headerLine } from "../../core/stream/recording/index.ts";
-import { hostAndPort } from "../../../viewer/app/socket/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { LINE, createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
 import { captureText } from "./capture.text.ts";
 import { endedMark } from "./open-sessions.ts";
 import type { RecordedLine } from "./recorded-line.ts";

@@ -2,10 +2,10 @@
  * Reads the session that a resume point names. Its elections stand in for the lines that are
  * missing.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { missedPart } from "../../core/stream/merge/missed-past.ts";
-import type { Frame } from "../../../viewer/core/protocol/index.ts";
-import { LINE } from "../../core/stream/recording/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { missedPart } from "#workbench/core/stream/merge/missed-past.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
+import { LINE } from "#workbench/core/stream/recording/index.ts";
 import type { ResumePoint } from "./resume-point.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import { gapLines, holdsFrame, isWhole, readStretches, unpackChunks } from "./saved-lines.ts";

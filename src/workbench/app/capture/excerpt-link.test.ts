@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
-import { CAPTURE, captureFrames } from "../../../../tests/support/core/index.ts";
-import { startLiveApp, startApp } from "../../../../tests/support/app/app-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { CAPTURE, captureFrames } from "#tests/support/core/index.ts";
+import { startLiveApp, startApp } from "#tests/support/app/app-fixture.ts";
 import { Capture } from "./capture.ts";
 import { MemoryStorage } from "./memory-storage.ts";
 import type { CaptureClock } from "./saved-sessions.ts";
 import { createExcerptLink } from "./excerpt.ts";
-import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 import { inflateLink } from "../files/open/link-encoding.ts";
 
 const EVENT = encode({ type: "event", source: "a", target: "b", details: "heartbeat" });

@@ -1,15 +1,10 @@
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import {
-  NOON,
-  carriedBy,
-  problem,
-  stateWith,
-} from "../../../../tests/support/core/problem-fixture.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { NOON, carriedBy, problem, stateWith } from "#tests/support/core/problem-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { excerptOf } from "./excerpt.ts";
 import { RecentFrames, liveKeyframe } from "./recorded-line.ts";
-import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 
 const UP = "leader follower follower";
 

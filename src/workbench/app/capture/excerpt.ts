@@ -1,14 +1,14 @@
 /** Cuts an excerpt out of the open source, as a recording of its own. */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { carriedProblems } from "../../core/stream/stream-state/index.ts";
-import { PastStreamState } from "../../core/history/playhead/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { carriedProblems } from "#workbench/core/stream/stream-state/index.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
 import {
   LINE,
   type RecordingHeader,
   createLineWriter,
   headerLine,
   keyframeOf,
-} from "../../core/stream/recording/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
 import { withRecording } from "../browser/links.ts";
 import {
   LINK_BYTES,
@@ -17,7 +17,7 @@ import {
   deflateText,
   toBase64Url,
 } from "../files/open/index.ts";
-import { hostAndPort, type SourceStatus } from "../../../viewer/app/socket/index.ts";
+import { hostAndPort, type SourceStatus } from "#viewer/app/socket/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { type RecentFrames, type RecordedLine, openingLines } from "./recorded-line.ts";
 

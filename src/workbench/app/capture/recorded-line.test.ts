@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { usedBytes } from "../../../../tests/support/core/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { usedBytes } from "#tests/support/core/index.ts";
 import { RecentFrames, createTap } from "./recorded-line.ts";
 
 it("records a gap from the end of a stream, but only once the stream goes on", () => {

@@ -1,10 +1,15 @@
 /** Turns what a live source sends into the lines of a recording, and keeps the last ones. */
-import { type Instant, START } from "../../../viewer/core/base/index.ts";
-import type { DecodeError } from "../../../viewer/core/protocol/index.ts";
-import { carriedProblems } from "../../core/stream/stream-state/index.ts";
-import { LINE, type LineKind, delayText, keyframeOf } from "../../core/stream/recording/index.ts";
+import { type Instant, START } from "#viewer/core/base/index.ts";
+import type { DecodeError } from "#viewer/core/protocol/index.ts";
+import { carriedProblems } from "#workbench/core/stream/stream-state/index.ts";
+import {
+  LINE,
+  type LineKind,
+  delayText,
+  keyframeOf,
+} from "#workbench/core/stream/recording/index.ts";
 import type { Tap } from "../sources/index.ts";
-import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import type { Session } from "../store/index.ts";
 
 export interface RecordedLine {

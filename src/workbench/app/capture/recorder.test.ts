@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { FakeOutput } from "../../../../tests/support/app/fake-output.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { FakeOutput } from "#tests/support/app/fake-output.ts";
 import { type FinishedRecording, LiveRecorder } from "./recorder.ts";
-import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 
 /** All that was promised so far has come about. */
 async function settled(): Promise<void> {

@@ -1,13 +1,13 @@
 /** Writes the lines of a live source into a file until it is stopped. */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   LINE,
   type LineKind,
   type RecordingHeader,
   createLineWriter,
   headerLine,
-} from "../../core/stream/recording/index.ts";
-import type { BrowserEnvironment } from "../../../viewer/app/socket/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import { type RecordingOutput, mayHoldBackFiles } from "./file-output.ts";
 

@@ -6,8 +6,8 @@
  * Its storage key is `bookmark`, which released pages have written.
  */
 import * as v from "valibot";
-import { instant, isObject } from "../../../viewer/core/base/index.ts";
-import { linesWithMakers, withMaker } from "../../core/stream/recording/index.ts";
+import { instant, isObject } from "#viewer/core/base/index.ts";
+import { linesWithMakers, withMaker } from "#workbench/core/stream/recording/index.ts";
 import { readStoredJson, writeStored } from "../browser/index.ts";
 
 const NUMBER = v.pipe(v.number(), v.minValue(0), v.maxValue(1e14));

@@ -3,8 +3,12 @@
  * stretches, with a hole between each two. Lines hold only intervals, so each stretch is dated from
  * its end.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { LINE, linesWithMakers, readRecordingLine } from "../../core/stream/recording/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import {
+  LINE,
+  linesWithMakers,
+  readRecordingLine,
+} from "#workbench/core/stream/recording/index.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import { type SessionChunk, decompress } from "./session-storage.ts";
 import type { TimeSlices } from "./time-slices.ts";

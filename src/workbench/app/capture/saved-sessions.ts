@@ -1,10 +1,10 @@
 /** Saves the current session, lists the closed ones, and goes on with this tab's after a reload. */
-import { type Instant, START, instant } from "../../../viewer/core/base/index.ts";
-import type { DecodeResult } from "../../../viewer/core/protocol/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import type { DecodeResult } from "#viewer/core/protocol/index.ts";
 import { deflateText } from "../files/open/index.ts";
 import { createStoredValue, readStored, writeStored } from "../browser/index.ts";
 import type { SavedPast } from "../sources/index.ts";
-import { type BrowserEnvironment, withoutToken } from "../../../viewer/app/socket/index.ts";
+import { type BrowserEnvironment, withoutToken } from "#viewer/app/socket/index.ts";
 import type { AppStore, Session, TimeMarker } from "../store/index.ts";
 import { type ResumePoint, takeResumePoint, writeResumePoint } from "./resume-point.ts";
 import { captureText } from "./capture.text.ts";

@@ -1,8 +1,8 @@
 /** What a resume point keeps of the time that a reload doesn't read again. */
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { START, instant } from "../../../viewer/core/base/index.ts";
-import { type Message, encode } from "../../../viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 import { SessionOutline } from "./session-outline.ts";
 import type { SessionWriter } from "./session-writer.ts";
 

@@ -1,8 +1,8 @@
 /** Follows a live session, and keeps what its resume point needs besides the saved lines. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import { KeptPast } from "../../core/stream/merge/index.ts";
-import { type Message, decode, redactFrame } from "../../../viewer/core/protocol/index.ts";
-import { type SourceStatus, isFailedAttempt } from "../../../viewer/app/socket/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { KeptPast } from "#workbench/core/stream/merge/index.ts";
+import { type Message, decode, redactFrame } from "#viewer/core/protocol/index.ts";
+import { type SourceStatus, isFailedAttempt } from "#viewer/app/socket/index.ts";
 import { type Session, type TimeMarker, exporterUrls } from "../store/index.ts";
 import type { ResumePoint } from "./resume-point.ts";
 import { liveKeyframe } from "./recorded-line.ts";

@@ -1,10 +1,10 @@
 /** Plays an earlier session into the page again. A long one takes many slices, and shows progress. */
-import { type Instant, START, sumOf } from "../../../viewer/core/base/index.ts";
-import { UNSTAMPED_LIMIT, lastStampIn } from "../../core/stream/merge/missed-past.ts";
-import { LINE, readDelay } from "../../core/stream/recording/index.ts";
+import { type Instant, START, sumOf } from "#viewer/core/base/index.ts";
+import { UNSTAMPED_LIMIT, lastStampIn } from "#workbench/core/stream/merge/missed-past.ts";
+import { LINE, readDelay } from "#workbench/core/stream/recording/index.ts";
 import { type LoadingTask, startLoading } from "../files/open/loading-progress.ts";
 import type { ReplayEnd, Sink } from "../sources/index.ts";
-import type { BrowserEnvironment } from "../../../viewer/app/socket/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
 import { type AppStore, type Session, sessionHistory } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import type { ResumePoint } from "./resume-point.ts";

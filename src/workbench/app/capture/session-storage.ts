@@ -1,6 +1,6 @@
 /** Stores sessions between visits, in the browser's IndexedDB. */
 import { type DBSchema, type IDBPDatabase, openDB } from "idb";
-import { sumOf } from "../../../viewer/core/base/index.ts";
+import { sumOf } from "#viewer/core/base/index.ts";
 import { inflateText } from "../files/open/index.ts";
 
 export interface SavedSession {

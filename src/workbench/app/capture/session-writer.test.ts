@@ -1,12 +1,12 @@
 import { gzipSync } from "node:zlib";
 import * as fc from "fast-check";
 import { expect, it, vi } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { MemoryStorage } from "./memory-storage.ts";
 import { endedMark } from "./open-sessions.ts";
 import { keepClosedSessions, readSession } from "./closed-sessions.ts";
 import { SessionWriter } from "./session-writer.ts";
-import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 
 const SOURCE = "ws://host:10100/";
 

@@ -2,8 +2,8 @@
  * Saves the newest part of a live session, so that it survives a crash. `ChunkBuilder` makes the
  * chunks. This file compresses and stores them, deletes the oldest, and tries again after a failure.
  */
-import { type Instant, sumOf } from "../../../viewer/core/base/index.ts";
-import { LINE, readRecordingLine } from "../../core/stream/recording/index.ts";
+import { type Instant, sumOf } from "#viewer/core/base/index.ts";
+import { LINE, readRecordingLine } from "#workbench/core/stream/recording/index.ts";
 import { ChunkBuilder, type ChunkBuilderDeps, type SealedChunk } from "./chunk-builder.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import type { SavedSession, SessionStorage } from "./session-storage.ts";

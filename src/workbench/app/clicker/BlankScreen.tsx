@@ -1,7 +1,7 @@
 /** Blanks the projector. It is a modal dialog, so that no key acts on what can't be seen. */
 import { useRef } from "react";
-import { showModal } from "../../../viewer/app/input/focus.ts";
-import { actionOf } from "../../../viewer/app/input/key-table.ts";
+import { showModal } from "#viewer/app/input/focus.ts";
+import { actionOf } from "#viewer/app/input/key-table.ts";
 import { CLICKER_KEYS } from "../keys/keys.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useStepKeys } from "../ui/page/index.ts";

@@ -1,7 +1,10 @@
 /** Makes the step that sums up a burst of writes, after the replay of its first one. */
-import type { ReplayStep, WriteReplay } from "../../core/history/tell/election-replay/index.ts";
-import { type Cluster, isLearner } from "../../../viewer/core/cluster/index.ts";
-import { nameIn } from "../../core/stream/replicated-log/index.ts";
+import type {
+  ReplayStep,
+  WriteReplay,
+} from "#workbench/core/history/tell/election-replay/index.ts";
+import { type Cluster, isLearner } from "#viewer/core/cluster/index.ts";
+import { nameIn } from "#workbench/core/stream/replicated-log/index.ts";
 import { clickerText as text } from "./clicker.text.ts";
 
 /**

@@ -1,8 +1,8 @@
 /** Finds a chapter's replay in the recording, and makes the chapter's slides of its steps. */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { PastStreamState } from "../../core/history/playhead/index.ts";
-import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
-import { REACTION_MS } from "../../../viewer/core/protocol/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
+import type { Replay, ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import { REACTION_MS } from "#viewer/core/protocol/index.ts";
 import { replayOf, sessionElections } from "../slow-motion/index.ts";
 import { returnReplayOf, writeReplayOf } from "../slow-motion/writes.ts";
 import type { Session } from "../store/index.ts";

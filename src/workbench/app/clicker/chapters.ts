@@ -7,8 +7,8 @@ import type {
   ReplayStep,
   ReturnView,
   WriteView,
-} from "../../core/history/tell/election-replay/index.ts";
-import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/history/tell/election-replay/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 
 /** What a picture may show beside the members. The opening adds the first five one by one. */
 export type Part =

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { readRun } from "../../../../tests/support/server/exporter-runs.ts";
-import { instant, requireValue } from "../../../viewer/core/base/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
 import { openPlayhead } from "../playback/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { Clicker } from "./clicker.ts";

@@ -1,7 +1,7 @@
 /** Opens each stop in slow motion, and leads through the stops as a clicker leads through slides. */
 import { createStore } from "zustand/vanilla";
-import type { EventLogHistory } from "../../core/history/intake/index.ts";
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type OwnKeys,
   leaveSlowMotion,

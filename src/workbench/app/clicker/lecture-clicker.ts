@@ -1,6 +1,6 @@
 /** Leads through the recorded lecture: a click beyond a chapter's end opens the next one. */
-import { handBackKeys } from "../../../viewer/app/input/focus.ts";
-import type { Replay } from "../../core/history/tell/election-replay/index.ts";
+import { handBackKeys } from "#viewer/app/input/focus.ts";
+import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import { Clicker } from "./clicker.ts";
 import { readAddress, readNote, writeNote } from "../browser/index.ts";
 import { type OwnKeys, isRead, whenRead } from "../slow-motion/index.ts";

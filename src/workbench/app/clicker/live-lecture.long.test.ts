@@ -1,9 +1,9 @@
 /** Gives two lectures on five real pfsd daemons again, frame by frame, and reads what the class reads. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { drawnPage } from "../../../../tests/support/app/drawn-page.ts";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { readRun } from "../../../../tests/support/server/exporter-runs.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { drawnPage } from "#tests/support/app/drawn-page.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { isAsking } from "../store/index.ts";
 import { Clicker } from "./clicker.ts";
 

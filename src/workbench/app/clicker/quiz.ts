@@ -2,13 +2,13 @@
  * Asks the class before a step tells it. A replay has at most one question, and none comes twice
  * with the same answer. The page loads this when the clicker starts.
  */
-import type { NameOfUuid } from "../../core/history/detect/incidents/index.ts";
-import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import type { NameOfUuid } from "#workbench/core/history/detect/incidents/index.ts";
+import type { Replay, ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   type Question,
   findQuestions,
   wordQuestion,
-} from "../../core/history/tell/questions/index.ts";
+} from "#workbench/core/history/tell/questions/index.ts";
 import { type AppStore, isAsking } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 

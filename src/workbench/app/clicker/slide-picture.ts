@@ -1,12 +1,12 @@
 /** Gives a step the words of its slide, and leaves out the parts that the slide doesn't show. */
-import type { Cluster, ClusterNode } from "../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
-import type { StepMessage } from "../../../viewer/core/picture/overlays/index.ts";
+import type { Cluster, ClusterNode } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import type { StepMessage } from "#viewer/core/picture/overlays/index.ts";
 import type {
   ReplayStep,
   SlidePart,
   WriteView,
-} from "../../core/history/tell/election-replay/index.ts";
+} from "#workbench/core/history/tell/election-replay/index.ts";
 import type { Session } from "../store/index.ts";
 import type { Chapter, Part, Slide } from "./chapters.ts";
 import { NO_RINGS, ROOM_FOR_RINGS, timersAfterRace } from "./slide-timers.ts";

@@ -1,6 +1,6 @@
 /** The election timers that a slide of the recorded lecture draws in place of the source's. */
-import type { ShownTimers } from "../../../viewer/core/picture/overlays/index.ts";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import type { ShownTimers } from "#viewer/core/picture/overlays/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 
 export const NO_RINGS: ShownTimers = {
   hasRings: false,

@@ -1,8 +1,8 @@
 /** Holds the stops against what really happened, in a real lecture, and against bursts of writes. */
 import { expect, test } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { readRun } from "../../../../tests/support/server/exporter-runs.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { StopFinder } from "./stops.ts";
 

@@ -13,16 +13,16 @@
  *
  * Entries are stops only while the logs are drawn as cells, which those of a busy cluster are not.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { BURST_PAUSE_MS } from "../../core/history/detect/replicated-log/index.ts";
-import { type Election, wasWatched } from "../../core/history/explain/index.ts";
-import { LATE_REPORT_MS } from "../../../viewer/core/protocol/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { BURST_PAUSE_MS } from "#workbench/core/history/detect/replicated-log/index.ts";
+import { type Election, wasWatched } from "#workbench/core/history/explain/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import {
   type EntryId,
   LATE_COMMIT_MS,
   type TermRun,
   type WriteFacts,
-} from "../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 import {
   findRecentBurst,
   isClientWrite,

@@ -1,8 +1,8 @@
 /** The buttons that act on the demo's cluster, or on the member or link that is selected. */
 import type { ReactNode } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import type { DemoAction, MemberAction } from "../../../viewer/core/protocol/index.ts";
-import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import type { DemoAction, MemberAction } from "#viewer/core/protocol/index.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
 import { linkCommand } from "../store/index.ts";
 import {

@@ -1,8 +1,8 @@
 /** The buttons that only the page of `raftglass demo` has. */
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { readAddress } from "../browser/index.ts";
 import { serverFacts } from "../sources/index.ts";
-import { hostAndPort } from "../../../viewer/app/socket/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
 import type { AppState } from "../store/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { OverflowButton } from "../ui/OverflowButton.tsx";

@@ -1,7 +1,7 @@
 /** The menu "More" of the demo. It also has what otherwise takes a click in the graph or the table. */
-import { canRetry, pairText, requestsOf } from "../../../viewer/core/clients/index.ts";
-import { type Cluster, nameOf } from "../../../viewer/core/cluster/index.ts";
-import type { MemberAction } from "../../../viewer/core/protocol/index.ts";
+import { canRetry, pairText, requestsOf } from "#viewer/core/clients/index.ts";
+import { type Cluster, nameOf } from "#viewer/core/cluster/index.ts";
+import type { MemberAction } from "#viewer/core/protocol/index.ts";
 import { type Actions, type AppState, type DemoRemote, linkCommand } from "../store/index.ts";
 import { actionGroup } from "../ui/actions/index.ts";
 import type { MenuGroup } from "../ui/MenuList.tsx";

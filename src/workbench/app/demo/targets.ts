@@ -1,5 +1,5 @@
 /** The member or link that the demo's buttons are aimed at. */
-import { nameOf, statusOf } from "../../../viewer/core/cluster/index.ts";
+import { nameOf, statusOf } from "#viewer/core/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { selectionText } from "../ui/actions/index.ts";
 

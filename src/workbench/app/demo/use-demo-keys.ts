@@ -1,7 +1,7 @@
 /** The demo's keyboard shortcuts: one for each action, and Escape to clear the selection. */
 import { useEffect } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import type { DemoAction } from "../../../viewer/core/protocol/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import type { DemoAction } from "#viewer/core/protocol/index.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
 import type { AppState } from "../store/index.ts";
 import {

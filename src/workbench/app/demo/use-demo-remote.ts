@@ -1,7 +1,7 @@
 /** Asks the page's own server which actions the demo allows, and sends it the chosen one. */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "react";
-import { START } from "../../../viewer/core/base/index.ts";
-import type { DemoChoices, DemoCommand } from "../../../viewer/core/protocol/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import type { DemoChoices, DemoCommand } from "#viewer/core/protocol/index.ts";
 import { fetchFromServer } from "../sources/index.ts";
 import type { AppState, DemoRemote } from "../store/index.ts";
 import { useAppStore, usePage, useSampled } from "../ui/page/index.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
-import { keepAlive } from "../../../../tests/support/core/messages.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
+import { keepAlive } from "#tests/support/core/messages.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
 const EVENT = '{"type":"event","data":{"source":"a","target":"a","details":"write"}}';

@@ -1,6 +1,6 @@
 /** Reports time, cluster and changes of role to the embedding page, a few times a second. */
-import { type Instant, displayText } from "../../../viewer/core/base/index.ts";
-import { causesFirst } from "../../core/stream/analysis/index.ts";
+import { type Instant, displayText } from "#viewer/core/base/index.ts";
+import { causesFirst } from "#workbench/core/stream/analysis/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -8,9 +8,9 @@ import {
   nameOf,
   obstacleOf,
   statusOf,
-} from "../../../viewer/core/cluster/index.ts";
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import type { AppState, AppStore } from "../store/index.ts";
 import { listedProblems } from "../ui/session-history.ts";
 import { type DescribedHealth, leadershipSentence, describeHealth } from "../ui/status/index.ts";

@@ -1,12 +1,6 @@
 /** Parses and checks requests of the embedding page; docs/reference/embedding.md describes them. */
 import * as v from "valibot";
-import {
-  type JsonObject,
-  type Result,
-  displayText,
-  fail,
-  ok,
-} from "../../../viewer/core/base/index.ts";
+import { type JsonObject, type Result, displayText, fail, ok } from "#viewer/core/base/index.ts";
 
 export const PROTOCOL = 1;
 export const TEXT_LIMIT = 64_000_000;

@@ -1,7 +1,7 @@
 /** Performs a request of the embedding page. */
 import { markSeen } from "../browser/index.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { parseExporters } from "../../../viewer/app/socket/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { parseExporters } from "#viewer/app/socket/index.ts";
 import type { Actions, LessonPlace, AppStore } from "../store/index.ts";
 import type { EmbedRequest, LoadTarget } from "./embed-request.ts";
 import { takeStep } from "./take-step.ts";

@@ -1,5 +1,5 @@
 /** Hands the keys back to the page around the frame, on a key that has nothing to do here. */
-import { handBackKeys } from "../../../viewer/app/input/focus.ts";
+import { handBackKeys } from "#viewer/app/input/focus.ts";
 import { type AppState, type AppStore, hasSelection } from "../store/index.ts";
 import { TEXT_FIELDS, beyondListeners, isDialogOrMenuOpen } from "../ui/page/index.ts";
 

@@ -1,5 +1,5 @@
 /** A progress bar for a recording that is being loaded, with a button to stop loading. */
-import { displayText } from "../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import type { LoadingState } from "../store/index.ts";
 import { openFileText } from "./open-file.text.ts";
 import { useAppStore } from "../ui/page/index.ts";

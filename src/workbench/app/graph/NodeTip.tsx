@@ -1,9 +1,9 @@
 /** The tooltip of the node under the pointer, with its full name, status and address. */
 import { useSyncExternalStore } from "react";
-import { displayText } from "../../../viewer/core/base/index.ts";
-import { fullName, nodeStatusText } from "../../../viewer/core/picture/scene/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { fullName, nodeStatusText } from "#viewer/core/picture/scene/index.ts";
 import { drawnState } from "../store/drawing.ts";
-import type { StageControls } from "../../../viewer/app/graph/index.ts";
+import type { StageControls } from "#viewer/app/graph/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
 
 export function NodeTip({ stage }: { stage: StageControls }) {

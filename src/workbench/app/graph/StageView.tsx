@@ -8,7 +8,7 @@ import { MarkedText } from "../ui/controls/index.ts";
 import { LegendRow, ResetLayout } from "./legend/LegendRow.tsx";
 import { NodeTip } from "./NodeTip.tsx";
 import { RingTexts } from "./RingTexts.tsx";
-import { Graph, type GraphModel, type Stage } from "../../../viewer/app/graph/index.ts";
+import { Graph, type GraphModel, type Stage } from "#viewer/app/graph/index.ts";
 import { useKeyHint } from "./use-key-hint.ts";
 import { useSelectionText } from "./use-selection-text.ts";
 

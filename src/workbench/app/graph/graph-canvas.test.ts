@@ -1,14 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { FakeCanvas, FakeImageData } from "../../../../tests/support/app/fake-canvas.ts";
-import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
-import {
-  type PictureInput,
-  createSceneComposer,
-} from "../../../viewer/core/picture/scene/index.ts";
-import { ElectionTimers } from "../../core/stream/stream-state/index.ts";
-import { ScenePainter } from "../../../viewer/app/paint/index.ts";
-import { GraphCanvas } from "../../../viewer/app/graph/graph-canvas.ts";
-import { TimerLayer } from "../../../viewer/app/graph/timer-layer.ts";
+import { FakeCanvas, FakeImageData } from "#tests/support/app/fake-canvas.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
+import { type PictureInput, createSceneComposer } from "#viewer/core/picture/scene/index.ts";
+import { ElectionTimers } from "#workbench/core/stream/stream-state/index.ts";
+import { ScenePainter } from "#viewer/app/paint/index.ts";
+import { GraphCanvas } from "#viewer/app/graph/graph-canvas.ts";
+import { TimerLayer } from "#viewer/app/graph/timer-layer.ts";
 
 const nothing = (): void => undefined;
 

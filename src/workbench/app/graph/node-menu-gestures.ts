@@ -2,10 +2,10 @@
  * Listens for the gestures that open a node's menu on the graph: a right click, a long press, or
  * the menu key.
  */
-import { type Point, distance } from "../../../viewer/core/base/index.ts";
+import { type Point, distance } from "#viewer/core/base/index.ts";
 import type { AppStore } from "../store/index.ts";
-import type { StageControls } from "../../../viewer/app/graph/index.ts";
-import { actionOf } from "../../../viewer/app/input/key-table.ts";
+import type { StageControls } from "#viewer/app/graph/index.ts";
+import { actionOf } from "#viewer/app/input/key-table.ts";
 import { SIMULATION_KEYS } from "../keys/keys.ts";
 
 const LONG_PRESS_MS = 500;

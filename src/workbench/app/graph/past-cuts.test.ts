@@ -1,11 +1,11 @@
 /** The crosses of a cut leave when it ends, whether the source reports the cut or it is inferred. */
 import { expect, it } from "vitest";
-import { writtenPage } from "../../../../tests/support/app/split-fixture.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
-import { createLayout } from "../../../viewer/core/picture/layout/index.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
-import { stageSession } from "../../../../tests/support/app/staged-page.ts";
-import { createViewport } from "../../../viewer/app/graph/viewport.ts";
+import { writtenPage } from "#tests/support/app/split-fixture.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { createLayout } from "#viewer/core/picture/layout/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { stageSession } from "#tests/support/app/staged-page.ts";
+import { createViewport } from "#viewer/app/graph/viewport.ts";
 
 const SURROUNDINGS = {
   size: { width: 760, height: 512 },

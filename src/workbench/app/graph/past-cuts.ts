@@ -1,5 +1,5 @@
 /** Looks up whether two members were cut off from each other, for the crosses of their losses. */
-import { areApart } from "../../../viewer/core/picture/scene/index.ts";
+import { areApart } from "#viewer/core/picture/scene/index.ts";
 import type { Session } from "../store/index.ts";
 
 /** Whether the source had reported a cut between them at `at`, or a partition was seen then. */

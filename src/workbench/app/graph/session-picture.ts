@@ -1,5 +1,5 @@
 /** Turns the store's state into what the graph shows of one session, frame by frame. */
-import type { Shown } from "../../../viewer/core/picture/scene/index.ts";
+import type { Shown } from "#viewer/core/picture/scene/index.ts";
 import { Drawing, shareDrawing } from "../store/drawing.ts";
 import { type AppState, type Session, ongoingProblems, stepInView } from "../store/index.ts";
 import { drawnMomentOf } from "./moment.ts";

@@ -1,5 +1,5 @@
 /** Connects the graph to the page's store. */
-import type { Instant, NodePosition } from "../../../viewer/core/base/index.ts";
+import type { Instant, NodePosition } from "#viewer/core/base/index.ts";
 import { readAddress } from "../browser/index.ts";
 import {
   type Actions,
@@ -11,7 +11,7 @@ import {
 } from "../store/index.ts";
 import { nextPartitionAt } from "../store/partition-in-view.ts";
 import { SessionPicture } from "./session-picture.ts";
-import type { GraphModel, GraphSelection, Stage } from "../../../viewer/app/graph/index.ts";
+import type { GraphModel, GraphSelection, Stage } from "#viewer/app/graph/index.ts";
 
 interface ModelDeps {
   readonly store: AppStore;

@@ -1,6 +1,6 @@
 /** Shows the graph's keys to a viewer who arrives by keyboard, until one of them has been used. */
 import { type KeyboardEvent, useState } from "react";
-import { actionOf } from "../../../viewer/app/input/key-table.ts";
+import { actionOf } from "#viewer/app/input/key-table.ts";
 import { GRAPH_KEYS } from "../keys/keys.ts";
 import { useHint } from "../ui/use-hint.ts";
 

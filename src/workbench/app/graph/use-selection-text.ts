@@ -1,8 +1,8 @@
 /** Says which node is selected, for screen readers, which can't read the canvas. */
 import { useMemo } from "react";
 import { useStore } from "zustand";
-import { nameOf } from "../../../viewer/core/cluster/index.ts";
-import { nodeStatusText } from "../../../viewer/core/picture/scene/index.ts";
+import { nameOf } from "#viewer/core/cluster/index.ts";
+import { nodeStatusText } from "#viewer/core/picture/scene/index.ts";
 import type { AppStore } from "../store/index.ts";
 import { pictureText } from "./picture.text.ts";
 

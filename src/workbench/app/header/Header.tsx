@@ -7,7 +7,7 @@ import { Button, Icon, Logo } from "../ui/controls/index.ts";
 import { MoreMenu } from "./MoreMenu.tsx";
 import { RefusalsButton } from "./RefusalsButton.tsx";
 import { Status } from "./Status.tsx";
-import type { StageControls } from "../../../viewer/app/graph/index.ts";
+import type { StageControls } from "#viewer/app/graph/index.ts";
 import { HostField } from "./HostField.tsx";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { originKind } from "./source-items.ts";

@@ -1,8 +1,8 @@
 /** The menu ⋯: settings of the page, and whatever the header has no room for. */
-import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import type { Actions, AppState, AppStore } from "../store/index.ts";
-import type { StageControls } from "../../../viewer/app/graph/index.ts";
+import type { StageControls } from "#viewer/app/graph/index.ts";
 import { afreshText } from "../afresh/afresh.text.ts";
 import { canStartAfresh, startAfresh } from "../afresh/start-afresh.ts";
 import { headerText } from "./header.text.ts";

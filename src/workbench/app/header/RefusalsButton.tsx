@@ -1,6 +1,6 @@
 /** The header's sign that messages were refused. It opens the panel that explains them. */
 import { flushSync } from "react-dom";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import type { AppState } from "../store/index.ts";
 import { formatCount } from "../store/format.text.ts";
 import { Button, Icon } from "../ui/controls/index.ts";

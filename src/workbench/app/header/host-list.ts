@@ -1,6 +1,6 @@
 /** The text of the host field, which never shows a secret token. */
-import { splitAddresses, trimAddress } from "../../../viewer/core/base/index.ts";
-import { hostAndPort, parseExporters, withoutToken } from "../../../viewer/app/socket/index.ts";
+import { splitAddresses, trimAddress } from "#viewer/core/base/index.ts";
+import { hostAndPort, parseExporters, withoutToken } from "#viewer/app/socket/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 
 /**

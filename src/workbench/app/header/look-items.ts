@@ -1,5 +1,5 @@
 /** The items that the menu ⋯ has on every screen: the projector view and the theme. */
-import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import type { Actions, Theme } from "../store/index.ts";
 import type { MenuGroup } from "../ui/MenuList.tsx";

@@ -1,7 +1,7 @@
 /** The menu items of the source: choose another one, or leave it. */
-import { displayText, splitAddresses } from "../../../viewer/core/base/index.ts";
+import { displayText, splitAddresses } from "#viewer/core/base/index.ts";
 import { serverFacts } from "../sources/index.ts";
-import { hostAndPort } from "../../../viewer/app/socket/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
 import type { Actions, AppState } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import type { MenuGroup } from "../ui/MenuList.tsx";

@@ -1,5 +1,5 @@
 /** The help dialog, which explains the keys, the pointer, and the mark “observed”. */
-import type { KeyTable } from "../../../viewer/app/input/key-table.ts";
+import type { KeyTable } from "#viewer/app/input/key-table.ts";
 import {
   CLICKER_KEYS,
   GRAPH_KEYS,

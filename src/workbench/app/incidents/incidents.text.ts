@@ -1,5 +1,5 @@
 /** Texts of the list of incidents and their figures. */
-import { type Duration, type Instant, formatDuration } from "../../../viewer/core/base/index.ts";
+import { type Duration, type Instant, formatDuration } from "#viewer/core/base/index.ts";
 import { formatCount } from "../store/format.text.ts";
 
 export const incidentsText = {

@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { KeyTable } from "../../../viewer/app/input/key-table.ts";
+import type { KeyTable } from "#viewer/app/input/key-table.ts";
 import * as allTables from "./keys.ts";
 
 const { PAGE_KEYS, ...partTables } = allTables;

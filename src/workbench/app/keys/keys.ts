@@ -3,7 +3,7 @@
  * help and tooltips are generated from the tables, and a test fails if the key is taken. Handle an
  * action of `PAGE_KEYS` with `usePageKey`; for the other tables, the compiler asks for the handler.
  */
-import { type KeyTable, arrows } from "../../../viewer/app/input/key-table.ts";
+import { type KeyTable, arrows } from "#viewer/app/input/key-table.ts";
 
 /** The keys that work anywhere on the page. */
 export const PAGE_KEYS = [
@@ -17,7 +17,7 @@ export const PAGE_KEYS = [
   [["?"], "This help", { "?": "openHelp" }],
 ] as const satisfies KeyTable;
 
-export { GRAPH_KEYS } from "../../../viewer/app/graph/graph-keys.ts";
+export { GRAPH_KEYS } from "#viewer/app/graph/graph-keys.ts";
 
 /**
  * The playback keys. They work while the graph, the sequence diagram, the playback buttons or the

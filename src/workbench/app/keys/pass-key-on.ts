@@ -1,7 +1,7 @@
 /** Passes a key on to a part of the page that is about to be shown. */
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import type { KeyPress } from "../../../viewer/app/input/key-press.ts";
-import { actionOf } from "../../../viewer/app/input/key-table.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import type { KeyPress } from "#viewer/app/input/key-press.ts";
+import { actionOf } from "#viewer/app/input/key-table.ts";
 import { GRAPH_KEYS, PAGE_KEYS } from "./keys.ts";
 
 const DRAWN = ":has(canvas[width])";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { stateOf } from "../../../../tests/support/core/layout-fixture.ts";
-import { START } from "../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../viewer/core/cluster/index.ts";
+import { stateOf } from "#tests/support/core/layout-fixture.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import { isOfflineWanted, waitForCalm } from "./offline.ts";
 
 test.each([

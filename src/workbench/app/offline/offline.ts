@@ -3,7 +3,7 @@
  * Lets the page work as an installed app: caches it for offline use, and opens files that the
  * operating system passes to it.
  */
-import { statusOf } from "../../../viewer/core/cluster/index.ts";
+import { statusOf } from "#viewer/core/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { type Storages, readAddress, readStored, writeStored } from "../browser/index.ts";
 import { trustScript } from "../ui/open-worker.ts";

@@ -1,6 +1,6 @@
 /** The button that switches between the node table and the inspector of the selected node. */
 import type { ReactNode } from "react";
-import { nameOf } from "../../../viewer/core/cluster/index.ts";
+import { nameOf } from "#viewer/core/cluster/index.ts";
 import { Button, Icon } from "../ui/controls/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";

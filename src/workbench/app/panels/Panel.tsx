@@ -1,7 +1,7 @@
 /** The panel beside the picture, with its tabs. */
 import { type KeyboardEvent, type ReactNode, useId, useRef } from "react";
 import { flushSync } from "react-dom";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { ErrorBoundary } from "../ui/ErrorBoundary.tsx";
 import type { PanelTab } from "../store/index.ts";
 import { pageText } from "../ui/page.text.ts";

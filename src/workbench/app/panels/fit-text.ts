@@ -2,7 +2,7 @@
  * Shortens names and addresses to fit a width. CSS would cut off the end, which is usually the part
  * in which they differ.
  */
-import { type CutName, lettersThatFit } from "../../../viewer/core/cluster/index.ts";
+import { type CutName, lettersThatFit } from "#viewer/core/cluster/index.ts";
 
 const CACHED_WIDTHS = 10_000;
 const widths = new Map<string, number>();

@@ -2,13 +2,13 @@
  * The base class of the playheads: play, pause, seek and step. One subclass plays the open source,
  * and another plays two recordings side by side.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type Loop,
   PlayheadClock,
   type SeekableRange,
   type StepUnit,
-} from "../../core/history/playhead/index.ts";
+} from "#workbench/core/history/playhead/index.ts";
 import type { Playhead } from "../store/index.ts";
 
 /**

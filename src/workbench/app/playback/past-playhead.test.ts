@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { stateWith } from "../../../../tests/support/core/problem-fixture.ts";
-import { instant, requireValue } from "../../../viewer/core/base/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { stateWith } from "#tests/support/core/problem-fixture.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
 import { openPlayhead } from "./past-playhead.ts";
 
 /** Goes to the end of a recording of which 5 s have been read. */

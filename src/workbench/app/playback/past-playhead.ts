@@ -1,8 +1,12 @@
 /** Shows the open source as of an earlier instant, until the viewer goes live again. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import { isLeading } from "../../../viewer/core/cluster/index.ts";
-import { type SeekableRange, type StepUnit, stepFrom } from "../../core/history/playhead/index.ts";
-import type { BrowserEnvironment } from "../../../viewer/app/socket/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { isLeading } from "#viewer/core/cluster/index.ts";
+import {
+  type SeekableRange,
+  type StepUnit,
+  stepFrom,
+} from "#workbench/core/history/playhead/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
 import {
   type Playhead,
   type Session,

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { problem, stateWith } from "../../../../tests/support/core/problem-fixture.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { problem, stateWith } from "#tests/support/core/problem-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { appStateAt } from "./playhead-state.ts";
 import { allProblems, ongoingProblems } from "../store/index.ts";
 

@@ -1,7 +1,7 @@
 /** Rebuilds the state that the store had at an earlier instant. */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { PastStreamState, createPastEventLog } from "../../core/history/playhead/index.ts";
-import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { PastStreamState, createPastEventLog } from "#workbench/core/history/playhead/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import { type Session, type AppState, lastConfirmation } from "../store/index.ts";
 import { describeConnection } from "../ui/status/index.ts";
 

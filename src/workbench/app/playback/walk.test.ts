@@ -4,22 +4,19 @@
  */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
-import { anyMessage, captureFrames, seededRandom } from "../../../../tests/support/core/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { anyMessage, captureFrames, seededRandom } from "#tests/support/core/index.ts";
 import type { Playhead, Session } from "../store/index.ts";
-import { MEMORY_PER_RECORD } from "../../../viewer/core/event-log/index.ts";
+import { MEMORY_PER_RECORD } from "#viewer/core/event-log/index.ts";
 import { openPlayhead } from "./past-playhead.ts";
-import {
-  createPictureSummary,
-  summarizeFigures,
-} from "../../../../tests/support/app/fake-viewer.ts";
+import { createPictureSummary, summarizeFigures } from "#tests/support/app/fake-viewer.ts";
 import {
   type ReceivedText,
   type SessionFixture,
   createSessionFixture,
-} from "../../../../tests/support/app/session-fixture.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+} from "#tests/support/app/session-fixture.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 /** What there is to see when no more than this has come. */
 function fresh(script: readonly ReceivedText[], at: number, capacity?: number) {

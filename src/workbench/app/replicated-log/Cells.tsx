@@ -7,10 +7,10 @@ import {
   useRef,
   useState,
 } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import { clamp } from "../../../viewer/core/base/index.ts";
-import type { EntryId } from "../../core/stream/replicated-log/index.ts";
-import { actionOf } from "../../../viewer/app/input/key-table.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { clamp } from "#viewer/core/base/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
+import { actionOf } from "#viewer/app/input/key-table.ts";
 import { LOG_KEYS } from "../keys/keys.ts";
 import { watchWrite } from "../slow-motion/index.ts";
 import { CellName, LogCell, LogTable } from "../ui/log-grid/index.ts";

@@ -1,6 +1,6 @@
 /** The table of the clients' requests, below the replicated log. */
 import { useShallow } from "zustand/react/shallow";
-import { requestsOf } from "../../../viewer/core/clients/index.ts";
+import { requestsOf } from "#viewer/core/clients/index.ts";
 import { watchWrite } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { reportsInView } from "../store/slide-in-view.ts";

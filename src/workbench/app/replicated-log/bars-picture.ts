@@ -2,14 +2,9 @@
  * Lays out the members' logs as bars that show who is behind. All positions are fractions of the
  * axis, from 0 to 1.
  */
-import {
-  type Instant,
-  clamp,
-  duration,
-  formatWholeSeconds,
-} from "../../../viewer/core/base/index.ts";
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
-import type { LogBar, LogBars } from "../../core/stream/replicated-log/index.ts";
+import { type Instant, clamp, duration, formatWholeSeconds } from "#viewer/core/base/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import type { LogBar, LogBars } from "#workbench/core/stream/replicated-log/index.ts";
 import { formatNumber } from "../store/format.text.ts";
 import {
   type LogContext,

@@ -1,7 +1,7 @@
 /** The caption under the cells of the replicated log. */
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../tests/support/app/watched-log.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { cellsPicture } from "./cells-picture.ts";
 
 /** For each member, the term of its entry 16; 0 if its log ends with the committed entry 15. */

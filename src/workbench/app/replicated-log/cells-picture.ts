@@ -1,13 +1,8 @@
 /** Lays out the members' logs as a grid of cells, and chooses the caption below the grid. */
-import type { WriteView } from "../../core/history/tell/election-replay/index.ts";
-import type { ReturnView } from "../../core/history/tell/return-replay/index.ts";
-import { type MemberRequest, serialMarksOf } from "../../../viewer/core/clients/index.ts";
-import {
-  type Cluster,
-  countVoters,
-  isLearner,
-  majorityOf,
-} from "../../../viewer/core/cluster/index.ts";
+import type { WriteView } from "#workbench/core/history/tell/election-replay/index.ts";
+import type { ReturnView } from "#workbench/core/history/tell/return-replay/index.ts";
+import { type MemberRequest, serialMarksOf } from "#viewer/core/clients/index.ts";
+import { type Cluster, countVoters, isLearner, majorityOf } from "#viewer/core/cluster/index.ts";
 import {
   type EntryId,
   type LogColumn,
@@ -22,7 +17,7 @@ import {
   nameText,
   termsOfCopies,
   whyEarlierTermWaits,
-} from "../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 import type { CellLook } from "../ui/log-grid/index.ts";
 import { logColumnsOf } from "./columns.ts";
 import {

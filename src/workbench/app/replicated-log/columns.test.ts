@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { type MemberLog, joined } from "../../core/stream/replicated-log/index.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { type MemberLog, joined } from "#workbench/core/stream/replicated-log/index.ts";
 import { logColumnsOf, headingOf } from "./columns.ts";
 import { logInView } from "./log-in-view.ts";
 

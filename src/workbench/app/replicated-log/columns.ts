@@ -11,7 +11,7 @@ import {
   nameIn,
   nameText,
   termInRuns,
-} from "../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 
 export const COLUMNS = 6;
 /** This many of the newest entries share no column during a conflict. */

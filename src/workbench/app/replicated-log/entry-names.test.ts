@@ -1,11 +1,11 @@
 /** The names of entries, from a source's fields to the cells and the caption. */
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../tests/support/app/watched-log.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { snapshotOf } from "../../../viewer/core/cluster/index.ts";
-import type { Message, RaftFacts } from "../../../viewer/core/protocol/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { snapshotOf } from "#viewer/core/cluster/index.ts";
+import type { Message, RaftFacts } from "#viewer/core/protocol/index.ts";
 import { cellsPicture } from "./cells-picture.ts";
-import { originOf } from "../../../../tests/support/core/origins.ts";
+import { originOf } from "#tests/support/core/origins.ts";
 
 /** a leads term 2. Both logs have one entry, of term 1. */
 function watch(kind = "mine", facts: RaftFacts = {}) {

@@ -1,7 +1,7 @@
 /** The log of a daemon that knows its own entries, and only an index of each peer. */
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { type RaftFacts, encode } from "../../../viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { type RaftFacts, encode } from "#viewer/core/protocol/index.ts";
 import { logInView } from "./log-in-view.ts";
 
 const LOG = { term: 2, lastLogIndex: 3, lastLogTerm: 2, commitIndex: 2, logTerms: "1:2" };

@@ -1,15 +1,15 @@
 /** What the replicated log shows, as data for the page and for exported images. */
-import { compareNames } from "../../../viewer/core/base/index.ts";
-import { nodeStatusText } from "../../../viewer/core/picture/scene/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
+import { nodeStatusText } from "#viewer/core/picture/scene/index.ts";
 import {
   type Cluster,
   type NodeStatus,
   isUnreachable,
   nameCutter,
   statusOf,
-} from "../../../viewer/core/cluster/index.ts";
-import type { MemberRequest } from "../../../viewer/core/clients/index.ts";
-import type { Partition } from "../../../viewer/core/picture/overlays/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { MemberRequest } from "#viewer/core/clients/index.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
 import { nodeLabel, shortLabel } from "../ui/controls/index.ts";
 import type { logText } from "./replicated-log.text.ts";
 

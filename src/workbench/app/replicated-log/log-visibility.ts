@@ -1,6 +1,6 @@
 /** Decides whether the replicated log is on the page, and remembers whether it was folded away. */
 import { createStore } from "zustand/vanilla";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import { readStored, writeStored } from "../browser/index.ts";
 import { type AppState, writeInView } from "../store/index.ts";
 

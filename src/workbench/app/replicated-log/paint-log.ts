@@ -1,8 +1,8 @@
 /** Paints the replicated log into an exported image, to the right of the graph. */
-import type { Point, Size } from "../../../viewer/core/base/index.ts";
-import type { Pen, TextLook } from "../../../viewer/core/picture/pen/pen.ts";
-import { paintStatusIcon } from "../../../viewer/core/picture/pen/symbols.ts";
-import { textWidth } from "../../../viewer/core/picture/scene/index.ts";
+import type { Point, Size } from "#viewer/core/base/index.ts";
+import type { Pen, TextLook } from "#viewer/core/picture/pen/pen.ts";
+import { paintStatusIcon } from "#viewer/core/picture/pen/symbols.ts";
+import { textWidth } from "#viewer/core/picture/scene/index.ts";
 import {
   type ColorTerms,
   ENTRY_FILL,
@@ -11,7 +11,7 @@ import {
   TERM_TINT,
   type ThemeName,
   termColor,
-} from "../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
 import { type CellLook, serialTag } from "../ui/log-grid/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { type BarRow, MIN_LABELLED_GAP } from "./bars-picture.ts";

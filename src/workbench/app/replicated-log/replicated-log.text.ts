@@ -1,5 +1,5 @@
 /** The words of the replicated log. */
-import { inWords, listOf } from "../../../viewer/core/base/index.ts";
+import { inWords, listOf } from "#viewer/core/base/index.ts";
 import { formatNumber } from "../store/format.text.ts";
 
 const entries = (first: number, last: number): string =>

@@ -2,15 +2,15 @@
  * Gives the drawn moment the entries that followers have stored, while their replies are yet to land.
  * Only a reply, or a later report, shows that a follower has an entry, but it had it before.
  */
-import { JUST_MS, type Instant, instant } from "../../../viewer/core/base/index.ts";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
-import type { DrawnMoment } from "../../../viewer/core/picture/order/index.ts";
-import { LATE_REPORT_MS, electionKindOf } from "../../../viewer/core/protocol/index.ts";
+import { JUST_MS, type Instant, instant } from "#viewer/core/base/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import type { DrawnMoment } from "#viewer/core/picture/order/index.ts";
+import { LATE_REPORT_MS, electionKindOf } from "#viewer/core/protocol/index.ts";
 import {
   type ReplicatedLogHistory,
   type ReplicatedLogs,
   within,
-} from "../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 
 /** `whole` is the event log up to the true moment. */
 export function withStoredAhead(

@@ -3,7 +3,7 @@
  * messages in view and any error in the search.
  */
 import { useStore } from "zustand";
-import { quotedForSearch } from "../../core/picture/sequence/index.ts";
+import { quotedForSearch } from "#workbench/core/picture/sequence/index.ts";
 import { sequenceText } from "./sequence.text.ts";
 import { pageText } from "../ui/page.text.ts";
 import { KindSwatch } from "../ui/KindSwatch.tsx";

@@ -1,7 +1,7 @@
 /** The key and the full legend below the sequence: what colours, lines and arrows mean. */
 import { type CSSProperties, type ReactNode, useCallback } from "react";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
-import { type LaneSegment, REPLY_DASH } from "../../core/picture/sequence/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import { type LaneSegment, REPLY_DASH } from "#workbench/core/picture/sequence/index.ts";
 import {
   NODE_STATUSES,
   kindStyle,
@@ -9,7 +9,7 @@ import {
   lineStyleOf,
   statusCssColor,
   statusText,
-} from "../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
 import { sequenceKeyText } from "./sequence.text.ts";
 import { KindName, kindLabel } from "../ui/KindName.tsx";
 import { pictureText } from "../graph/picture.text.ts";

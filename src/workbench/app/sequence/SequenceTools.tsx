@@ -1,9 +1,9 @@
 /** The tools below the sequence: key, search, folding, and a menu with everything else. */
 import { useStore } from "zustand";
-import { MAX_SEARCH_LENGTH } from "../../core/picture/sequence/index.ts";
+import { MAX_SEARCH_LENGTH } from "#workbench/core/picture/sequence/index.ts";
 import { captureText } from "../capture/capture.text.ts";
 import { download, mayHoldBackFiles } from "../capture/file-output.ts";
-import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { SEQUENCE_KEYS } from "../keys/keys.ts";
 import { sequenceKeyText, sequenceText } from "./sequence.text.ts";
 import { MenuButton } from "../ui/MenuButton.tsx";

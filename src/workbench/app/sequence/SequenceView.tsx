@@ -1,10 +1,10 @@
 /** The sequence diagram: a line for each node, an arrow for each message, and the search. */
 import { useCallback, useEffect, useId, useState } from "react";
 import { useStore } from "zustand";
-import { EMPTY_SEARCH, parseSearch } from "../../core/picture/sequence/index.ts";
+import { EMPTY_SEARCH, parseSearch } from "#workbench/core/picture/sequence/index.ts";
 import { sequenceText } from "./sequence.text.ts";
 import { usePage, useReturnFocus, useAppStore } from "../ui/page/index.ts";
-import { Canvas } from "../../../viewer/app/graph/Canvas.tsx";
+import { Canvas } from "#viewer/app/graph/Canvas.tsx";
 import { useSequenceSettings } from "./sequence-settings.ts";
 import { SequenceFoot } from "./SequenceFoot.tsx";
 import { passFocusOn } from "../ui/pass-focus-on.ts";
@@ -18,7 +18,7 @@ import {
   offerSequenceSaver,
 } from "./sequence-saver.ts";
 import { SequencePainter, sequenceSvg, rowsSvg } from "./canvas/index.ts";
-import { canvasAsPng } from "../../../viewer/app/paint/index.ts";
+import { canvasAsPng } from "#viewer/app/paint/index.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import type { Session } from "../store/index.ts";
 import "./sequence-view.css";

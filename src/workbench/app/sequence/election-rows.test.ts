@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import {
   type ElectionReplay,
   formatExactOffset,
   replayElection,
-} from "../../core/history/tell/election-replay/index.ts";
-import { EMPTY_SEARCH, RowWindow, composeRows } from "../../core/picture/sequence/index.ts";
+} from "#workbench/core/history/tell/election-replay/index.ts";
+import { EMPTY_SEARCH, RowWindow, composeRows } from "#workbench/core/picture/sequence/index.ts";
 import { sessionHistory } from "../store/index.ts";
 import { SequenceLines } from "./sequence-lines.ts";
 import { ViewWindow } from "./view-window.ts";

@@ -2,7 +2,7 @@
  * The sequence's folded view, which skips idle time and shows rows instead of a time axis. It
  * builds the scene, counts the messages in view, and finds what is under the pointer.
  */
-import type { Point } from "../../../viewer/core/base/index.ts";
+import type { Point } from "#viewer/core/base/index.ts";
 import {
   type SequenceInput,
   type SequenceRow,
@@ -10,10 +10,13 @@ import {
   type RowsScene,
   composeRows,
   rowText,
-} from "../../core/picture/sequence/index.ts";
-import { labelRemoverOf, withoutLabel } from "../../core/history/tell/election-replay/index.ts";
-import { eventLogWithoutTexts } from "../../core/stream/sharing/index.ts";
-import { measuredWidth } from "../../../viewer/app/paint/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
+import {
+  labelRemoverOf,
+  withoutLabel,
+} from "#workbench/core/history/tell/election-replay/index.ts";
+import { eventLogWithoutTexts } from "#workbench/core/stream/sharing/index.ts";
+import { measuredWidth } from "#viewer/app/paint/index.ts";
 import { type AppState, wordedReplay } from "../store/index.ts";
 import { type SequenceTarget, laneTargetUnder } from "./canvas/index.ts";
 import type { ShownMessages } from "./view-state.ts";

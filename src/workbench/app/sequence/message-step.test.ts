@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { createEventMatcher, parseSearch } from "../../core/picture/sequence/index.ts";
-import { createEventLog } from "../../../viewer/core/event-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventMatcher, parseSearch } from "#workbench/core/picture/sequence/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { nextEvent } from "./message-step.ts";
 
 it("finds the next message that the search shows, and none after the last", () => {

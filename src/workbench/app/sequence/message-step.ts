@@ -1,6 +1,6 @@
 /** Finds the next message that the search shows, or the previous one. */
-import type { EventMatcher } from "../../core/picture/sequence/index.ts";
-import { NO_EDGE, RECORD, type EventLog } from "../../../viewer/core/event-log/index.ts";
+import type { EventMatcher } from "#workbench/core/picture/sequence/index.ts";
+import { NO_EDGE, RECORD, type EventLog } from "#viewer/core/event-log/index.ts";
 
 /**
  * Returns the sequence number of the nearest matching message after `from` (before it, if `step` is

@@ -1,21 +1,21 @@
 /** Draws the sequence on its canvas; the loop sleeps while nothing moves and nothing arrives. */
-import type { Point } from "../../../viewer/core/base/index.ts";
+import type { Point } from "#viewer/core/base/index.ts";
 import {
   type TimeBounds,
   spanOf,
   windowOver,
   windowPlacing,
-} from "../../core/picture/axis/time-window.ts";
+} from "#workbench/core/picture/axis/time-window.ts";
 import {
   type SequenceComposer,
   type SequenceInput,
   EMPTY_SEARCH,
   type SequenceSearch,
   createSequenceComposer,
-} from "../../core/picture/sequence/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
 import { type SequenceStyle, type SequenceTarget, SequencePainter } from "./canvas/index.ts";
 import { onCanvasReset } from "../browser/index.ts";
-import { createTicker, watchPage } from "../../../viewer/app/graph/index.ts";
+import { createTicker, watchPage } from "#viewer/app/graph/index.ts";
 import {
   type Actions,
   type Session,

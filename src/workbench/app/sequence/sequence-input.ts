@@ -1,7 +1,7 @@
 /** What the pointer and the keys do in the sequence. */
-import { type Point, clamp } from "../../../viewer/core/base/index.ts";
-import { type PointerIntents, listenToPointer } from "../../../viewer/app/graph/index.ts";
-import { bindKeys } from "../../../viewer/app/input/key-table.ts";
+import { type Point, clamp } from "#viewer/core/base/index.ts";
+import { type PointerIntents, listenToPointer } from "#viewer/app/graph/index.ts";
+import { bindKeys } from "#viewer/app/input/key-table.ts";
 import { SEQUENCE_KEYS } from "../keys/keys.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import type { SequenceTarget } from "./canvas/index.ts";

@@ -1,8 +1,8 @@
-import { EventLogHistory } from "../../core/history/intake/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 import { expect, test } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../viewer/core/cluster/index.ts";
-import { createEventLog } from "../../../viewer/core/event-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { laneOrder } from "./sequence-lines.ts";
 
 /** Thirty nodes, of which n-03 leads; n-20 goes down and comes back. */

@@ -3,22 +3,22 @@
  * Both stay the same objects until their content changes, because a new object causes a full
  * redraw.
  */
-import { type Instant, displayText, instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, displayText, instant } from "#viewer/core/base/index.ts";
 import {
   type EventMatcher,
   type SequenceSearch,
   createEventMatcher,
   type TimeWindow,
-} from "../../core/picture/sequence/index.ts";
-import { type NodeTracks, ABSENT } from "../../core/history/detect/tracks/index.ts";
-import type { EventLogHistory } from "../../core/history/intake/index.ts";
-import type { Replay } from "../../core/history/tell/election-replay/index.ts";
-import { shortNodeNames } from "../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
+import { type NodeTracks, ABSENT } from "#workbench/core/history/detect/tracks/index.ts";
+import type { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
+import { shortNodeNames } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { type Session, sharedHistory } from "../store/index.ts";
 import type { ViewWindow } from "./view-window.ts";
-import { chooseLanes } from "../../core/picture/timeline/index.ts";
-import { followsLeader } from "../../../viewer/core/protocol/index.ts";
+import { chooseLanes } from "#workbench/core/picture/timeline/index.ts";
+import { followsLeader } from "#viewer/core/protocol/index.ts";
 
 const UUID_LENGTH = 8;
 

@@ -1,5 +1,5 @@
 /** Texts of the sequence diagram: the switch to it, its menu, legend, captions and search. */
-import { duration, formatDuration } from "../../../viewer/core/base/index.ts";
+import { duration, formatDuration } from "#viewer/core/base/index.ts";
 import { formatCount, formatNumber } from "../store/format.text.ts";
 
 export const sequenceText = {

@@ -2,7 +2,7 @@
  * A small store through which the sequence's canvas tells the toolbar and status line what it
  * shows.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type SequenceInput,
   type SequenceOrientation,
@@ -10,7 +10,7 @@ import {
   lanesThatFit,
   plotOf,
   spanOf,
-} from "../../core/picture/sequence/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
 import type { PaintedSequence } from "./canvas/index.ts";
 import { createStore } from "zustand/vanilla";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { plotOf, spanOf } from "../../core/picture/sequence/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { plotOf, spanOf } from "#workbench/core/picture/sequence/index.ts";
 import { ViewWindow } from "./view-window.ts";
 
 const ENDS = { from: 0, to: 100_000 };

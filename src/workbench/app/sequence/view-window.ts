@@ -1,5 +1,5 @@
 /** The part of the sequence in view: its time, its orientation, and how far it is scrolled. */
-import { type Instant, type Point, type Size, clamp } from "../../../viewer/core/base/index.ts";
+import { type Instant, type Point, type Size, clamp } from "#viewer/core/base/index.ts";
 import {
   type TimeBounds,
   type TimeWindow,
@@ -11,14 +11,14 @@ import {
   panToShow,
   windowPlacing,
   zoomWindow,
-} from "../../core/picture/axis/time-window.ts";
+} from "#workbench/core/picture/axis/time-window.ts";
 import {
   type SequenceOrientation,
   furthestScroll,
   laneSpacing,
   lanesThatFit,
   plotOf,
-} from "../../core/picture/sequence/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
 
 /**
  * The time in view at first. It is short enough to tell an election's messages apart, and long

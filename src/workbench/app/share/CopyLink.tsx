@@ -3,7 +3,7 @@
  * too long for a link.
  */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
-import { isLoopbackUrl } from "../../../viewer/app/socket/index.ts";
+import { isLoopbackUrl } from "#viewer/app/socket/index.ts";
 import { shareText } from "./export.text.ts";
 import { copyText } from "../ui/copy-text.ts";
 import { copyLater } from "./copy-later.ts";

@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import { duration, since } from "../../../viewer/core/base/index.ts";
+import { duration, since } from "#viewer/core/base/index.ts";
 import { filmedTimeRange } from "./film.ts";
 import { FILMED_STEP_MS } from "./step-film.ts";
 import { videoFormat } from "./video-recorder.ts";

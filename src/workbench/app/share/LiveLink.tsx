@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { readAddress, readMetaTag } from "../browser/index.ts";
 import { serverAccess, serverFacts, takesServerToken, withKeptToken } from "../sources/index.ts";
-import { exportersIn } from "../../../viewer/app/socket/index.ts";
+import { exportersIn } from "#viewer/app/socket/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { copyText } from "../ui/copy-text.ts";

@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import { onCanvasReset } from "../browser/index.ts";
 import { shareText } from "./export.text.ts";
 import { sequenceSaver } from "../sequence/index.ts";
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import { electionImageState } from "./election-image.ts";
 import { instantInIncident } from "./time-range.ts";
 import type { AppState, AppStore } from "../store/index.ts";

@@ -3,8 +3,8 @@
  * replaces the side panel while it is open.
  */
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import type { Stage } from "../../../viewer/app/graph/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import type { Stage } from "#viewer/app/graph/index.ts";
 import { createImageComposer } from "./image-scene.ts";
 import { hasLiveLink } from "./has-live-link.ts";
 import { type Session, instantFormat } from "../store/index.ts";
@@ -13,8 +13,8 @@ import { pageText } from "../ui/page.text.ts";
 import { usePage, useAppStore } from "../ui/page/index.ts";
 import { Button, IconButton } from "../ui/controls/index.ts";
 import { useMediaQuery } from "../ui/use-media-query.ts";
-import type { ThemeName } from "../../../viewer/core/picture/theme/index.ts";
-import { instant, since } from "../../../viewer/core/base/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
+import { instant, since } from "#viewer/core/base/index.ts";
 import { mayHoldBackFiles } from "../capture/file-output.ts";
 import { RecordButton } from "../capture/RecordButton.tsx";
 import { CopyLink, useLink } from "./CopyLink.tsx";

@@ -1,6 +1,6 @@
 /** The box that adds log lines and the texts of messages to what is shared. It shows those lines. */
 import { useMemo, useState } from "react";
-import { displayText } from "../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
 import type { Session } from "../store/index.ts";

@@ -1,7 +1,7 @@
 /** Writes the text of the caption below an image or a video. */
-import { displayText } from "../../../viewer/core/base/index.ts";
-import type { Scene } from "../../../viewer/core/picture/scene/index.ts";
-import { NODE_STATUSES, statusText } from "../../../viewer/core/picture/theme/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { Scene } from "#viewer/core/picture/scene/index.ts";
+import { NODE_STATUSES, statusText } from "#viewer/core/picture/theme/index.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
 import { imageEntries } from "../graph/legend/legend-entries.ts";
 import type { ImageCaption } from "./paint-caption.ts";

@@ -1,7 +1,7 @@
 /** Pictures an election in one image: the votes of the last round, and the leader that they made. */
-import type { Election } from "../../core/history/explain/index.ts";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
-import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
+import type { Election } from "#workbench/core/history/explain/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
 import { appStateAt } from "../playback/index.ts";
 import { replayOf } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";

@@ -1,6 +1,6 @@
 /** Texts of the panel that shares a link, an image, a video, a replay file, or data. */
-import { type Duration, formatDuration } from "../../../viewer/core/base/index.ts";
-import { shellAddress } from "../../../viewer/core/relay/index.ts";
+import { type Duration, formatDuration } from "#viewer/core/base/index.ts";
+import { shellAddress } from "#viewer/core/relay/index.ts";
 import { formatBytes, formatCount, formatInstant } from "../store/format.text.ts";
 import type { RunRecording } from "../store/index.ts";
 

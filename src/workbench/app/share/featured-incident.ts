@@ -1,7 +1,7 @@
 /** Chooses the incident that a shared time range is about, and the instant that tells it best. */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import type { Election, Episode } from "../../core/history/explain/index.ts";
-import { isOutage, mainIncident } from "../../core/history/tell/cards/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Election, Episode } from "#workbench/core/history/explain/index.ts";
+import { isOutage, mainIncident } from "#workbench/core/history/tell/cards/index.ts";
 
 const ABOUT_ELECTIONS: ReadonlySet<string> = new Set([
   "leaderless",

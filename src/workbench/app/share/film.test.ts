@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { filmedTimeRange } from "./film.ts";
 
 test("a film has at most two minutes of a time range", () => {

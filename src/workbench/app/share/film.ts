@@ -1,7 +1,7 @@
 /** Films a time range: the graph with its caption, while the page plays it. */
-import { type Instant, instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
-import type { ThemeName } from "../../../viewer/core/picture/theme/index.ts";
-import { ScenePainter, canvasPen } from "../../../viewer/app/paint/index.ts";
+import { type Instant, instant, memoizeWeak } from "#viewer/core/base/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
+import { ScenePainter, canvasPen } from "#viewer/app/paint/index.ts";
 import { Drawing } from "../store/drawing.ts";
 import type { Actions, AppStore, Session } from "../store/index.ts";
 import { filmCaptionOf } from "./caption.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { shareRecording } from "../../core/stream/sharing/index.ts";
+import { shareRecording } from "#workbench/core/stream/sharing/index.ts";
 import { forOthers } from "./for-others.ts";
 
 const text = Array.from({ length: 3_000 }, (_, index) => {

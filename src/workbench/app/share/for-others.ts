@@ -1,5 +1,5 @@
 /** Reduces a recording for others, in short tasks, so that a large one doesn't freeze the page. */
-import { CutNames, shareRecording } from "../../core/stream/sharing/index.ts";
+import { CutNames, shareRecording } from "#workbench/core/stream/sharing/index.ts";
 import { TimeSlices } from "../capture/time-slices.ts";
 
 const PART_LENGTH = 65_536;

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../viewer/core/cluster/index.ts";
-import { createLayout } from "../../../viewer/core/picture/layout/index.ts";
-import { INITIAL_CAMERA, createSceneComposer } from "../../../viewer/core/picture/scene/index.ts";
-import { createEventLog } from "../../../viewer/core/event-log/index.ts";
-import { picturedProblems } from "../../core/picture/problems/pictured-problems.ts";
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
-import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
-import { problem } from "../../../../tests/support/core/problem-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { createLayout } from "#viewer/core/picture/layout/index.ts";
+import { INITIAL_CAMERA, createSceneComposer } from "#viewer/core/picture/scene/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { picturedProblems } from "#workbench/core/picture/problems/pictured-problems.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
+import { problem } from "#tests/support/core/problem-fixture.ts";
 import { sceneSvg } from "./graph-svg.ts";
 
 const HOSTILE = `<script>alert("1")</script>&\u0000\u202e`;

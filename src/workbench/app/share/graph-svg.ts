@@ -1,9 +1,9 @@
 /** Writes the graph as an SVG file, with the same painting functions that draw the canvas. */
-import { displayText } from "../../../viewer/core/base/index.ts";
-import { type Pen, strokesOf } from "../../../viewer/core/picture/pen/pen.ts";
-import { svgFile } from "../../../viewer/core/picture/pen/svg-pen.ts";
-import { NODE_FLAG, type Scene, packetSize } from "../../../viewer/core/picture/scene/index.ts";
-import { NODE_STATUSES, PALETTES, statusText } from "../../../viewer/core/picture/theme/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { type Pen, strokesOf } from "#viewer/core/picture/pen/pen.ts";
+import { svgFile } from "#viewer/core/picture/pen/svg-pen.ts";
+import { NODE_FLAG, type Scene, packetSize } from "#viewer/core/picture/scene/index.ts";
+import { NODE_STATUSES, PALETTES, statusText } from "#viewer/core/picture/theme/index.ts";
 import {
   nodeLabelOf,
   paintCross,
@@ -11,7 +11,7 @@ import {
   paintLabel,
   paintPacket,
   paintSceneLines,
-} from "../../../viewer/app/paint/index.ts";
+} from "#viewer/app/paint/index.ts";
 
 /** Returns a scene as SVG. `title` and `description` are for screen readers, and are escaped. */
 export function sceneSvg(scene: Scene, title: string, description: string): string {

@@ -1,8 +1,8 @@
 /** Images with a caption: the graph, or the sequence of messages, as canvas, PNG and SVG. */
-import { extendedSvg, sizeOfSvg } from "../../../viewer/core/picture/pen/svg-pen.ts";
-import type { Scene } from "../../../viewer/core/picture/scene/index.ts";
-import type { ThemeName } from "../../../viewer/core/picture/theme/index.ts";
-import { ScenePainter, canvasPen } from "../../../viewer/app/paint/index.ts";
+import { extendedSvg, sizeOfSvg } from "#viewer/core/picture/pen/svg-pen.ts";
+import type { Scene } from "#viewer/core/picture/scene/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
+import { ScenePainter, canvasPen } from "#viewer/app/paint/index.ts";
 import type { AppState } from "../store/index.ts";
 import { logInView } from "../replicated-log/log-in-view.ts";
 import { wantsLog } from "../replicated-log/log-visibility.ts";

@@ -2,17 +2,17 @@
  * Composes the graph for an image of its own size. The cluster is arranged as on the page and fills
  * the image, whatever part of it the page shows.
  */
-import { type Size, memoizeWeak } from "../../../viewer/core/base/index.ts";
-import { type Layout, createLayout } from "../../../viewer/core/picture/layout/index.ts";
+import { type Size, memoizeWeak } from "#viewer/core/base/index.ts";
+import { type Layout, createLayout } from "#viewer/core/picture/layout/index.ts";
 import {
   type ComposedScene,
   INITIAL_CAMERA,
   createSceneComposer,
   layOut,
   fitCamera,
-} from "../../../viewer/core/picture/scene/index.ts";
-import type { ThemeName } from "../../../viewer/core/picture/theme/index.ts";
-import { eventLogWithoutTexts, shareKind } from "../../core/stream/sharing/index.ts";
+} from "#viewer/core/picture/scene/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
+import { eventLogWithoutTexts, shareKind } from "#workbench/core/stream/sharing/index.ts";
 import { drawnMomentOf } from "../graph/moment.ts";
 import { wantsLog } from "../replicated-log/log-visibility.ts";
 import { LOG_WIDTH } from "../replicated-log/paint-log.ts";

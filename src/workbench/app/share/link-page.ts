@@ -4,7 +4,7 @@
  */
 import { readMetaTag } from "../browser/index.ts";
 import { serverFacts } from "../sources/index.ts";
-import { exportersIn } from "../../../viewer/app/socket/index.ts";
+import { exportersIn } from "#viewer/app/socket/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 
 export interface LinkPage {

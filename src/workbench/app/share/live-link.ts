@@ -2,9 +2,9 @@
  * Makes the link with which others watch the live cluster. It is the only link that holds a token,
  * and it is made only when the viewer asks for it.
  */
-import { type ServerFacts, joinAddresses } from "../../../viewer/core/base/index.ts";
+import { type ServerFacts, joinAddresses } from "#viewer/core/base/index.ts";
 import { withParameters } from "../browser/index.ts";
-import { exportersIn, isLoopbackUrl, withToken } from "../../../viewer/app/socket/index.ts";
+import { exportersIn, isLoopbackUrl, withToken } from "#viewer/app/socket/index.ts";
 
 export interface LiveLinkFacts {
   /** The page's address as this viewer reaches it. */

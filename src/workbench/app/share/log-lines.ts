@@ -1,6 +1,6 @@
 /** Lists the lines that would be shared with the texts. */
-import type { Explanation, Problem } from "../../../viewer/core/protocol/index.ts";
-import { isLeftOut } from "../../core/stream/sharing/index.ts";
+import type { Explanation, Problem } from "#viewer/core/protocol/index.ts";
+import { isLeftOut } from "#workbench/core/stream/sharing/index.ts";
 import type { SessionLogs } from "../store/session-logs.ts";
 
 /**

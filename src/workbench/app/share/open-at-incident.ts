@@ -2,9 +2,9 @@
  * Opens what was shared at the incident that it is about, paused, so that the first sentence is the
  * news and stays to be read. Playing goes on from there.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import { separateGaps } from "../../core/history/explain/index.ts";
-import { isFromLogs } from "../../../viewer/core/cluster/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { separateGaps } from "#workbench/core/history/explain/index.ts";
+import { isFromLogs } from "#viewer/core/cluster/index.ts";
 import { readAddress } from "../browser/index.ts";
 import { wonAtIn } from "../browser/links.ts";
 import { isFirstCard } from "../incidents/cards/incident-cards.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { svgFile } from "../../../viewer/core/picture/pen/svg-pen.ts";
+import { svgFile } from "#viewer/core/picture/pen/svg-pen.ts";
 import { CAPTION_WIDTH, type ImageCaption, captionLayout } from "./paint-caption.ts";
 import { withCaption } from "./image-file.ts";
 

@@ -2,24 +2,24 @@
  * Lays out and paints the caption below a shared image: title, state, time and source, and legend.
  * The layout is always `CAPTION_WIDTH` wide, and is scaled to the image when painted.
  */
-import { type Point, type Size, displayText } from "../../../viewer/core/base/index.ts";
-import type { Pen } from "../../../viewer/core/picture/pen/pen.ts";
+import { type Point, type Size, displayText } from "#viewer/core/base/index.ts";
+import type { Pen } from "#viewer/core/picture/pen/pen.ts";
 import {
   paintKindSymbol,
   paintRing,
   paintStatusIcon,
   paintVoteMark,
-} from "../../../viewer/core/picture/pen/symbols.ts";
+} from "#viewer/core/picture/pen/symbols.ts";
 import {
   COPY_SIGN,
   PALETTES,
   RING_SIGN,
   type ThemeName,
-} from "../../../viewer/core/picture/theme/index.ts";
-import type { NodeStatus } from "../../../viewer/core/cluster/index.ts";
-import { textWidth } from "../../../viewer/core/picture/scene/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
+import { textWidth } from "#viewer/core/picture/scene/index.ts";
 import { type LegendEntry, SIGNS } from "../graph/legend/legend-entries.ts";
-import { paintEye } from "../../../viewer/app/paint/index.ts";
+import { paintEye } from "#viewer/app/paint/index.ts";
 
 type Entry =
   | LegendEntry

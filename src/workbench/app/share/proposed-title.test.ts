@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { toldHandover } from "../../../../tests/support/core/wins.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import type { LeaderlessIncident } from "../../core/history/detect/incidents/index.ts";
+import { toldHandover } from "#tests/support/core/wins.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { LeaderlessIncident } from "#workbench/core/history/detect/incidents/index.ts";
 import { incidentTitle } from "./proposed-title.ts";
 
 const outage: LeaderlessIncident = {

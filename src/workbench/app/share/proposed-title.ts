@@ -1,6 +1,6 @@
 /** Proposes a title for a shared time range: an incident in that range, or else who leads. */
-import { separateGaps } from "../../core/history/explain/index.ts";
-import { type NameOfUuid, handoverText } from "../../core/history/detect/incidents/index.ts";
+import { separateGaps } from "#workbench/core/history/explain/index.ts";
+import { type NameOfUuid, handoverText } from "#workbench/core/history/detect/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 import { type Session, type AppState, sessionHistory } from "../store/index.ts";

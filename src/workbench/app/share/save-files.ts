@@ -2,11 +2,11 @@
  * Creates and downloads each kind of shared file. Each `save…` function returns the notice to show
  * to the viewer.
  */
-import { SECRETS } from "../../../viewer/core/protocol/index.ts";
-import { type Instant, START, instant, rewriteJson } from "../../../viewer/core/base/index.ts";
-import { reportCsv, reportJson } from "../../core/history/tell/report/report.ts";
-import type { Layout } from "../../../viewer/core/picture/layout/index.ts";
-import type { ThemeName } from "../../../viewer/core/picture/theme/index.ts";
+import { SECRETS } from "#viewer/core/protocol/index.ts";
+import { type Instant, START, instant, rewriteJson } from "#viewer/core/base/index.ts";
+import { reportCsv, reportJson } from "#workbench/core/history/tell/report/report.ts";
+import type { Layout } from "#viewer/core/picture/layout/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
 import { withParameters } from "../browser/index.ts";
 import { type ImageComposer, createImageComposer } from "./image-scene.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";

@@ -1,6 +1,6 @@
 /** Draws and saves images of the graph and of the sequence diagram, each with its caption. */
 import { PNG_RATIO, drawCaptioned, drawGraphImage, graphSvg, withCaption } from "./image-file.ts";
-import { canvasAsPng } from "../../../viewer/app/paint/index.ts";
+import { canvasAsPng } from "#viewer/app/paint/index.ts";
 import { captionOf } from "./caption.ts";
 import type { AppState } from "../store/index.ts";
 import { shareText } from "./export.text.ts";

@@ -1,14 +1,12 @@
 /** Collects the incidents and leaders of a session for CSV and JSON. */
+import { type Instant, instant, displayText, memoizeWeak } from "#viewer/core/base/index.ts";
+import { nameOf } from "#viewer/core/cluster/index.ts";
 import {
-  type Instant,
-  instant,
-  displayText,
-  memoizeWeak,
-} from "../../../viewer/core/base/index.ts";
-import { nameOf } from "../../../viewer/core/cluster/index.ts";
-import { explanationWithoutQuotes, problemWithoutQuotes } from "../../core/stream/sharing/index.ts";
-import type { Incident } from "../../core/history/detect/incidents/index.ts";
-import type { IncidentExport } from "../../core/history/tell/report/report.ts";
+  explanationWithoutQuotes,
+  problemWithoutQuotes,
+} from "#workbench/core/stream/sharing/index.ts";
+import type { Incident } from "#workbench/core/history/detect/incidents/index.ts";
+import type { IncidentExport } from "#workbench/core/history/tell/report/report.ts";
 import { type Session, confirmedTime, sessionHistory } from "../store/index.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import type { TimeRange } from "./time-range.ts";

@@ -1,5 +1,5 @@
 /** Cuts the recording for a link or a file, and says where that opens. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import { captureOf } from "../capture/capture.ts";
 import type { Excerpt } from "../capture/excerpt.ts";
 import type { StoredRecording } from "../files/open/index.ts";

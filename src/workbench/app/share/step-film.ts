@@ -1,5 +1,5 @@
 /** Films slow motion: the image of each step, for long enough to read its caption. */
-import { PALETTES } from "../../../viewer/core/picture/theme/index.ts";
+import { PALETTES } from "#viewer/core/picture/theme/index.ts";
 import type { SlowMotion } from "../store/index.ts";
 import type { FilmDeps } from "./film.ts";
 import { drawGraphImage } from "./image-file.ts";

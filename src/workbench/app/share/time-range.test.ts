@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   beforeElection,
   instantInIncident,

@@ -1,6 +1,6 @@
 /** Works out the time ranges that can be shared, and which of them to propose. */
-import { type Instant, clamp, instant } from "../../../viewer/core/base/index.ts";
-import type { Election, Episode } from "../../core/history/explain/index.ts";
+import { type Instant, clamp, instant } from "#viewer/core/base/index.ts";
+import type { Election, Episode } from "#workbench/core/history/explain/index.ts";
 import { middleOfIncident } from "./featured-incident.ts";
 
 export interface TimeRange {

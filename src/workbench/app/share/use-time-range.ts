@@ -5,8 +5,8 @@
  * Only a newer election or loss of the leader moves them, and only until they have a title.
  */
 import { useCallback, useLayoutEffect, useState } from "react";
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import type { Election } from "../../core/history/explain/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Election } from "#workbench/core/history/explain/index.ts";
 import { settlingElection } from "./featured-incident.ts";
 import {
   type Interregnum,

@@ -1,6 +1,6 @@
 /** What images and videos of slow motion are drawn from unless they keep the texts: messages go by their kinds. */
-import { memoizeWeak } from "../../../viewer/core/base/index.ts";
-import { type Replay, labelRemoverOf } from "../../core/history/tell/election-replay/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
+import { type Replay, labelRemoverOf } from "#workbench/core/history/tell/election-replay/index.ts";
 import type { SlowMotion } from "../store/index.ts";
 
 export const slowMotionWithoutLabels = memoizeWeak((slowMotion: SlowMotion): SlowMotion => ({

@@ -1,9 +1,9 @@
 /** The controls of slow motion, in the time bar's place. It also plays the steps. */
 import { type ReactNode, useEffect } from "react";
 import { useIsSeen } from "../browser/index.ts";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { PLAYBACK_KEYS, SEEK_KEYS, SLOW_MOTION_KEYS } from "../keys/keys.ts";
-import { STEPPER } from "../../../viewer/app/input/double-click.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
 import { Button, Icon, IconButton, StepDots } from "../ui/controls/index.ts";
 import { TEXT_FIELDS, useKeys, usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
 import { noticeInView } from "../ui/projector.ts";

@@ -1,8 +1,8 @@
 /** All steps of an election or a write, in a row that scrolls. It is one tab stop. */
 import { type CSSProperties, useLayoutEffect, useRef } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
-import { cssColor, kindStyle, termColor } from "../../../viewer/core/picture/theme/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import { cssColor, kindStyle, termColor } from "#viewer/core/picture/theme/index.ts";
 import { Button, Icon, StatusGlyph, VoteMark, WholeNames } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";
 import { useColorTerms } from "../ui/term-class.ts";

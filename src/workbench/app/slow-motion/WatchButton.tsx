@@ -1,6 +1,6 @@
 /** The buttons that start slow motion: for an election of the open source, and for the samples. */
 import type { ComponentProps } from "react";
-import { type Election, wasWatched } from "../../core/history/explain/index.ts";
+import { type Election, wasWatched } from "#workbench/core/history/explain/index.ts";
 import { Button, ChoiceButton, Icon } from "../ui/controls/index.ts";
 import { usePage, useSampled } from "../ui/page/index.ts";
 import { type AppState, sessionHistory } from "../store/index.ts";

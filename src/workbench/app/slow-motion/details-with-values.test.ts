@@ -1,9 +1,9 @@
 /** The steps of an election whose `details` hold values, and released links to them. */
 import { expect, test } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { linkedReplays } from "../../../../tests/support/app/linked-replays.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { linkedReplays } from "#tests/support/app/linked-replays.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import { findStep, linkClock } from "./step-links.ts";
 
 const node = (uuid: string, state = "follower") => ({ uuid, commonName: uuid, state });

@@ -1,11 +1,11 @@
 /** What the steps of real elections on pfsd draw, and the questions that they pose. */
 import { expect, test, vi } from "vitest";
-import { replaysIn, watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { readRun } from "../../../../tests/support/server/exporter-runs.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
-import { findQuestions } from "../../core/history/tell/questions/index.ts";
+import { replaysIn, watchRun } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import { findQuestions } from "#workbench/core/history/tell/questions/index.ts";
 import { logInView } from "../replicated-log/log-in-view.ts";
 import type { Session } from "../store/index.ts";
 import { sessionElections, updateReplay, watchElection } from "./slow-motion.ts";

@@ -1,8 +1,8 @@
 /** Real elections in their folded steps, and the way between those and the single steps. */
 import { expect, test } from "vitest";
-import { replaysIn, watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { toldStep } from "../../../../tests/support/core/wins.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
+import { replaysIn, watchRun } from "#tests/support/app/exporter-runs.ts";
+import { toldStep } from "#tests/support/core/wins.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { foldAround, singlesOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
 import { findStep, linkClock } from "./step-links.ts";
 

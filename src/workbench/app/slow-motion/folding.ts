@@ -2,7 +2,7 @@
  * Folds and unfolds the steps of an election's replay. A folded step stands for several single
  * steps, its `parts`. Links name the single steps, so a link works however the replay is folded.
  */
-import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import type { Replay, ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import type { SlowMotion } from "../store/index.ts";
 
 type Place = Pick<SlowMotion, "replay" | "step">;

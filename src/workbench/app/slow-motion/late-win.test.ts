@@ -1,7 +1,7 @@
 /** The replay of an election that is won just after the old leader is reconnected. */
 import { expect, test } from "vitest";
-import { change, pageOfThree } from "../../../../tests/support/app/three-members.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
+import { change, pageOfThree } from "#tests/support/app/three-members.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { replayOf, sessionElections } from "./slow-motion.ts";
 
 const message = (source: string, target: string, details: string): string =>

@@ -1,8 +1,8 @@
 /** Real writes whose fate is decided under later leaders. */
 import { expect, test } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { linkedReplays } from "../../../../tests/support/app/linked-replays.ts";
-import { toldStep } from "../../../../tests/support/core/wins.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { linkedReplays } from "#tests/support/app/linked-replays.ts";
+import { toldStep } from "#tests/support/core/wins.ts";
 import { writeReplayOf } from "./writes.ts";
 
 const RECORDINGS = new URL("../../../../tests/fixtures/recordings/", import.meta.url);

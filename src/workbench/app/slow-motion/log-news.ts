@@ -3,9 +3,9 @@
  * was lost, a write that was committed late, or a snapshot that was sent to a member. It also finds
  * the last write of a quiet cluster.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import type { Incident } from "../../core/history/detect/incidents/index.ts";
-import { stopsWrites } from "../../core/stream/analysis/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Incident } from "#workbench/core/history/detect/incidents/index.ts";
+import { stopsWrites } from "#workbench/core/stream/analysis/index.ts";
 import {
   type EntryId,
   type ReplicatedLogHistory,
@@ -18,7 +18,7 @@ import {
   describeSnapshot,
   describeTaking,
   nameIn,
-} from "../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 import { type Session, sessionHistory } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { memberNames } from "../ui/session-history.ts";

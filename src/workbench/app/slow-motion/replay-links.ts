@@ -1,8 +1,8 @@
 /** Writes the current replay and its step into the URL, and opens the replay that a link names. */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import type { Election } from "../../core/history/explain/index.ts";
-import type { EntryId } from "../../core/stream/replicated-log/index.ts";
-import { LATE_REPORT_MS } from "../../../viewer/core/protocol/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Election } from "#workbench/core/history/explain/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import {
   type StepLink,
   SAMPLE_ELECTION,

@@ -1,6 +1,6 @@
 /** A write on an exporter that uses only the specification: its sentence, its steps and its stop. */
 import { describe, expect, it } from "vitest";
-import { watchExporter } from "../../../../tests/support/app/watched-exporter.ts";
+import { watchExporter } from "#tests/support/app/watched-exporter.ts";
 import { StopFinder } from "../clicker/stops.ts";
 import {
   findLastRequest,

@@ -1,7 +1,7 @@
 /** Tells and replays the write requests of a source that reports no log. */
-import { type Instant, firstIndexWhere, instant } from "../../../viewer/core/base/index.ts";
-import { PastStreamState } from "../../core/history/playhead/index.ts";
-import type { RequestReplay } from "../../core/history/tell/election-replay/index.ts";
+import { type Instant, firstIndexWhere, instant } from "#viewer/core/base/index.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
+import type { RequestReplay } from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   describeBurst,
   describeExchange,
@@ -9,9 +9,9 @@ import {
   findRequestsAmong,
   readExchange,
   replayRequest,
-} from "../../core/history/tell/request-replay/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
-import { instantOfRecord } from "../../../viewer/core/event-log/index.ts";
+} from "#workbench/core/history/tell/request-replay/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import { instantOfRecord } from "#viewer/core/event-log/index.ts";
 import type { Session } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { type LogNews, NEWS_MS } from "./log-news.ts";

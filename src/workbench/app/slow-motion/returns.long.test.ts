@@ -1,7 +1,7 @@
 /** Holds the returns of a real lecture on five pfsd daemons against the operator's schedule. */
 import { expect, test } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { logInView } from "../replicated-log/log-in-view.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { returnReplayOf } from "./writes.ts";

@@ -1,6 +1,6 @@
 /** Finds and opens the returns of the open source: followers that catch up, and old leaders. */
-import { type Instant, firstIndexWhere, instant } from "../../../viewer/core/base/index.ts";
-import { instantOfRecord } from "../../../viewer/core/event-log/index.ts";
+import { type Instant, firstIndexWhere, instant } from "#viewer/core/base/index.ts";
+import { instantOfRecord } from "#viewer/core/event-log/index.ts";
 import type { StepLink } from "../browser/index.ts";
 import type { AppStore, Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";

@@ -2,7 +2,7 @@
  * The sample recordings of real pfsd daemons. They are bundled as scripts instead of being fetched,
  * so that a saved copy of the classroom has them too.
  */
-import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 import { SAMPLE_ELECTION, SAMPLE_PARTITION, type readAddress } from "../browser/index.ts";
 import type { Session } from "../store/index.ts";
 import { slowMotionText } from "./slow-motion.text.ts";

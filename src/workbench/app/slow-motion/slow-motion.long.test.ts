@@ -1,13 +1,13 @@
 /** The words and the order of a replay, from frames as a page receives them. */
 import { describe, expect, test } from "vitest";
-import { shownIn, watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { instant, requireValue } from "../../../viewer/core/base/index.ts";
-import { formatExactOffset } from "../../core/history/tell/election-replay/index.ts";
+import { shownIn, watchRun } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
+import { formatExactOffset } from "#workbench/core/history/tell/election-replay/index.ts";
 import type { Session } from "../store/index.ts";
 import { replayOf, sessionElections } from "./slow-motion.ts";
-import { readRun } from "../../../../tests/support/server/exporter-runs.ts";
-import { toldStep, toldWin } from "../../../../tests/support/core/wins.ts";
+import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { toldStep, toldWin } from "#tests/support/core/wins.ts";
 
 const node = (uuid: string, state: string, term?: number, log?: object) => ({
   uuid,

@@ -1,5 +1,5 @@
 /** Texts around the steps of slow motion. The steps' own words come from `core/history/tell/election-replay`. */
-import { duration, formatDuration } from "../../../viewer/core/base/index.ts";
+import { duration, formatDuration } from "#viewer/core/base/index.ts";
 
 export const slowMotionText = {
   name: "Slow motion",

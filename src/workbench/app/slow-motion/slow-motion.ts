@@ -1,13 +1,13 @@
 /** Starts, plays and ends the slow motion of an election or a write of the open source. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Election } from "../../core/history/explain/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Election } from "#workbench/core/history/explain/index.ts";
 import {
   type ElectionReplay,
   type Replay,
   replayElection,
   withTimerStep,
-} from "../../core/history/tell/election-replay/index.ts";
-import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/history/tell/election-replay/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 import type { StepLink } from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { memberNames } from "../ui/session-history.ts";

@@ -1,8 +1,8 @@
 /** Links to a step, by name and by number, in the page's samples and in released recordings. */
 import { expect, test } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { linkedReplays, numberedSteps } from "../../../../tests/support/app/linked-replays.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { linkedReplays, numberedSteps } from "#tests/support/app/linked-replays.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { type StepLink, readAddress } from "../browser/index.ts";
 import { findStep, hasReached, linkClock, nameSteps } from "./step-links.ts";
 

@@ -2,8 +2,11 @@
  * Names a step for a link, and finds it again. The name says what happened and when, so it holds
  * when a better replay adds, joins or reorders steps. Older links have the step's number.
  */
-import { type Instant, hashOf } from "../../../viewer/core/base/index.ts";
-import type { ElectionReplay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import { type Instant, hashOf } from "#viewer/core/base/index.ts";
+import type {
+  ElectionReplay,
+  ReplayStep,
+} from "#workbench/core/history/tell/election-replay/index.ts";
 import type { StepLink } from "../browser/index.ts";
 import type { Session } from "../store/index.ts";
 

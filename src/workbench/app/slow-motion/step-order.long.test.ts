@@ -8,8 +8,8 @@
  */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { linkedReplays, numberedSteps } from "../../../../tests/support/app/linked-replays.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { linkedReplays, numberedSteps } from "#tests/support/app/linked-replays.ts";
 
 const FIXTURES = new URL("../../../../tests/fixtures/exporter-runs/", import.meta.url);
 const SUFFIX = ".ndjson.gz";

@@ -1,9 +1,9 @@
 /** The rules that every step of slow motion follows, held against all recorded lectures. */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { replaysIn, watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { linkedReplays } from "../../../../tests/support/app/linked-replays.ts";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import { replaysIn, watchRun } from "#tests/support/app/exporter-runs.ts";
+import { linkedReplays } from "#tests/support/app/linked-replays.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 
 const LECTURES = readdirSync(new URL("../../../../tests/fixtures/lectures/", import.meta.url))
   .filter((file) => file.endsWith(".ndjson.gz"))

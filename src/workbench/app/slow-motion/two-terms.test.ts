@@ -1,6 +1,6 @@
 /** Real pfsd daemons store one write under two terms. */
 import { expect, it } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
 import { writeReplayOf } from "./writes.ts";
 
 it("explains the habit once, right after it shows, and only there", { tags: "long" }, () => {

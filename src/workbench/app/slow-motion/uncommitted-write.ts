@@ -1,7 +1,7 @@
 /** Finds a write that a leader has accepted during a split, and can't commit without a majority. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { ClusterNode } from "../../../viewer/core/cluster/index.ts";
-import { LATE_REPORT_MS } from "../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { ClusterNode } from "#viewer/core/cluster/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import {
   type EntryId,
   type TermRun,
@@ -9,8 +9,8 @@ import {
   letterOf,
   nameIn,
   termInRuns,
-} from "../../core/stream/replicated-log/index.ts";
-import type { PartitionLeaders } from "../../core/stream/partitions/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
+import type { PartitionLeaders } from "#workbench/core/stream/partitions/index.ts";
 import { type Session, sessionHistory } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 

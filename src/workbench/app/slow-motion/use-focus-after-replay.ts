@@ -1,6 +1,6 @@
 /** Gives the focus back to the button that started slow motion, when that ends. */
 import { useEffect, useLayoutEffect, useRef } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { useAppStore, usePage } from "../ui/page/index.ts";
 import { passFocusOn } from "../ui/pass-focus-on.ts";
 

@@ -1,8 +1,8 @@
 /** Which election the button above the picture offers. */
 import { expect, test } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { latestElection } from "./WatchButton.tsx";
 
 const ledBy = (leader: string, term: number): string =>

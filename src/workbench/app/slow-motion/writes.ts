@@ -1,12 +1,15 @@
 /** Replays the writes and the returns of the open source. The page loads this on first use. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import { PastStreamState } from "../../core/history/playhead/index.ts";
-import type { WriteReplay } from "../../core/history/tell/election-replay/index.ts";
-import { type ReturnReplay, replayReturn } from "../../core/history/tell/return-replay/index.ts";
-import { SlideSource } from "../../core/history/tell/slide/index.ts";
-import { type WonElection, replayWrite } from "../../core/history/tell/write-replay/index.ts";
-import { requestsOf, serialMarksOf } from "../../../viewer/core/clients/index.ts";
-import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
+import type { WriteReplay } from "#workbench/core/history/tell/election-replay/index.ts";
+import {
+  type ReturnReplay,
+  replayReturn,
+} from "#workbench/core/history/tell/return-replay/index.ts";
+import { SlideSource } from "#workbench/core/history/tell/slide/index.ts";
+import { type WonElection, replayWrite } from "#workbench/core/history/tell/write-replay/index.ts";
+import { requestsOf, serialMarksOf } from "#viewer/core/clients/index.ts";
+import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 import { type Session, sessionHistory } from "../store/index.ts";
 import { toldPartitionAt } from "../store/replay-cuts.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";

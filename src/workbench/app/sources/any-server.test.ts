@@ -1,15 +1,12 @@
 /** The live source against servers that refuse our query, answer no HTTP, or restart. */
 import { describe, expect, test } from "vitest";
-import {
-  FakeEnvironment,
-  type FakeSocket,
-} from "../../../../tests/support/app/fake-environment.ts";
-import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
-import { LOOPBACK } from "../../../../tests/support/app/live-fixture.ts";
-import { withPast } from "../../../viewer/core/relay/index.ts";
-import type { RelayMemory, SocketHandlers } from "../../../viewer/app/socket/environment.ts";
-import { liveSource } from "../../../viewer/app/socket/live.ts";
-import type { Close } from "../../../viewer/app/socket/connection.ts";
+import { FakeEnvironment, type FakeSocket } from "#tests/support/app/fake-environment.ts";
+import { createFakeSink } from "#tests/support/app/fake-sink.ts";
+import { LOOPBACK } from "#tests/support/app/live-fixture.ts";
+import { withPast } from "#viewer/core/relay/index.ts";
+import type { RelayMemory, SocketHandlers } from "#viewer/app/socket/environment.ts";
+import { liveSource } from "#viewer/app/socket/live.ts";
+import type { Close } from "#viewer/app/socket/connection.ts";
 
 type Serve = (socket: FakeSocket) => void;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { Backlog } from "./backlog.ts";
 
 /** A page that has run on time until 2,000. A frame's text is the time at which it was due. */

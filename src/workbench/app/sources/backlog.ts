@@ -9,11 +9,11 @@
  * that order, b would seem silent. The backlog runs both frames of second 11, then the timer, and
  * then the frames of second 12.
  */
-import { type Instant, START, instant } from "../../../viewer/core/base/index.ts";
-import type { Frame } from "../../../viewer/core/protocol/index.ts";
-import type { BrowserEnvironment } from "../../../viewer/app/socket/environment.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/environment.ts";
 import type { Sink } from "./source.ts";
-import type { Close } from "../../../viewer/app/socket/connection.ts";
+import type { Close } from "#viewer/app/socket/connection.ts";
 
 interface BacklogDeps {
   readonly environment: Pick<BrowserEnvironment, "timer" | "delay">;

@@ -3,23 +3,23 @@
  * asks for, and passes the merged frames to the sink, which is the page's inbox.
  * On the way, resumption.ts joins them to what the page knew before a gap or a reload.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   type ExporterState,
   type Handover,
   type LinkHandlers,
   Merger,
-} from "../../core/stream/merge/index.ts";
-import { joinPasts } from "../../core/stream/merge/joined-past.ts";
-import { type Frame, decode } from "../../../viewer/core/protocol/index.ts";
-import { readPast } from "../../../viewer/core/relay/index.ts";
-import { validExporters } from "../../../viewer/app/socket/address.ts";
+} from "#workbench/core/stream/merge/index.ts";
+import { joinPasts } from "#workbench/core/stream/merge/joined-past.ts";
+import { type Frame, decode } from "#viewer/core/protocol/index.ts";
+import { readPast } from "#viewer/core/relay/index.ts";
+import { validExporters } from "#viewer/app/socket/address.ts";
 import { Backlog } from "./backlog.ts";
-import type { BrowserEnvironment } from "../../../viewer/app/socket/environment.ts";
-import { liveSource } from "../../../viewer/app/socket/live.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/environment.ts";
+import { liveSource } from "#viewer/app/socket/live.ts";
 import { Resumption } from "./resumption.ts";
 import type { ClusterExporters, OpenSource, SavedPast, Sink } from "./source.ts";
-import type { Close, SourceStatus } from "../../../viewer/app/socket/connection.ts";
+import type { Close, SourceStatus } from "#viewer/app/socket/connection.ts";
 
 interface ClusterSourceOptions {
   /** The exporters that were named; the first is tried first. */

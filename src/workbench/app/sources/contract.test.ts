@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { CONTRACT, type SourceFixture } from "../../../../tests/support/app/source-contract.ts";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { liveSource } from "../../../viewer/app/socket/live.ts";
+import { CONTRACT, type SourceFixture } from "#tests/support/app/source-contract.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { liveSource } from "#viewer/app/socket/live.ts";
 
 const STAGES: Record<string, () => SourceFixture> = {
   live() {

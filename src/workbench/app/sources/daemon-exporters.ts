@@ -1,5 +1,5 @@
 /** Chooses the exporters of a page that a daemon has served, perhaps through a proxy. */
-import { exportersIn } from "../../../viewer/app/socket/address.ts";
+import { exportersIn } from "#viewer/app/socket/address.ts";
 
 /**
  * Returns the exporters to connect to. `served` is the daemon's list, which begins with its own

@@ -2,8 +2,8 @@
  * Keeps the tokens of the relays that a viewer has typed, for as long as the tab lasts. The page's
  * address doesn't have them, so a reload would lose them. Each goes only to where it has worked.
  */
-import { TOKEN_PARAMETER } from "../../../viewer/core/base/index.ts";
-import { placeOf, withToken } from "../../../viewer/app/socket/address.ts";
+import { TOKEN_PARAMETER } from "#viewer/core/base/index.ts";
+import { placeOf, withToken } from "#viewer/app/socket/address.ts";
 import type { TokenStorage } from "./own-server.ts";
 
 let storageOf: ((place: string) => TokenStorage) | undefined;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { FakeEnvironment } from "../../../../tests/support/app/fake-environment.ts";
-import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { createFakeSink } from "#tests/support/app/fake-sink.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { GapFiller } from "./gap-filler.ts";
 
 const LAST_FRAME = instant(100);

@@ -4,12 +4,12 @@
  * status during the gap is therefore dated at the gap's beginning, and `open` is held back until
  * the past or a frame arrives.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { type MissedOptions, missedPart } from "../../core/stream/merge/missed-past.ts";
-import type { Past } from "../../../viewer/core/relay/index.ts";
-import type { BrowserEnvironment } from "../../../viewer/app/socket/environment.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type MissedOptions, missedPart } from "#workbench/core/stream/merge/missed-past.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/environment.ts";
 import type { Sink } from "./source.ts";
-import type { Close, SourceStatus } from "../../../viewer/app/socket/connection.ts";
+import type { Close, SourceStatus } from "#viewer/app/socket/connection.ts";
 
 /**
  * How long to wait for the past after reconnecting. A waking exporter takes up to 1 s to send it,

@@ -3,8 +3,8 @@
  * is added only here, as a request leaves, so no address that the page shows or stores holds it.
  */
 import { createStore } from "zustand/vanilla";
-import { FACTS_QUERY, OPENED_PATH, type ServerFacts } from "../../../viewer/core/base/index.ts";
-import { exportersIn, isUrl, placeOf, withToken } from "../../../viewer/app/socket/address.ts";
+import { FACTS_QUERY, OPENED_PATH, type ServerFacts } from "#viewer/core/base/index.ts";
+import { exportersIn, isUrl, placeOf, withToken } from "#viewer/app/socket/address.ts";
 import { daemonExporters } from "./daemon-exporters.ts";
 import { readMetaTag } from "./meta-tag.ts";
 

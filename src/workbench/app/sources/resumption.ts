@@ -10,22 +10,18 @@
  * For example, if a past of 30 s arrives at second 1 of that clock, the page's timeline begins with
  * it, and a frame of second 2 is shown at about second 31.
  */
-import { type Instant, START, instant } from "../../../viewer/core/base/index.ts";
-import { SHORT_GAP_MS } from "../../core/history/detect/tracks/gaps.ts";
-import { type Cluster, isSameCluster } from "../../../viewer/core/cluster/index.ts";
-import { type Stamp, endOfPast, sendingTime } from "../../core/stream/merge/missed-past.ts";
-import {
-  type DecodeResult,
-  type Frame,
-  originTraits,
-} from "../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../viewer/core/relay/index.ts";
-import type { BrowserEnvironment } from "../../../viewer/app/socket/environment.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import { SHORT_GAP_MS } from "#workbench/core/history/detect/tracks/gaps.ts";
+import { type Cluster, isSameCluster } from "#viewer/core/cluster/index.ts";
+import { type Stamp, endOfPast, sendingTime } from "#workbench/core/stream/merge/missed-past.ts";
+import { type DecodeResult, type Frame, originTraits } from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/environment.ts";
 import { GapFiller } from "./gap-filler.ts";
 import { SavedNames } from "./saved-names.ts";
 import { movedStatus } from "./source-with-past.ts";
 import type { ReplayEnd, SavedPast, Sink } from "./source.ts";
-import type { Close, SourceStatus } from "../../../viewer/app/socket/connection.ts";
+import type { Close, SourceStatus } from "#viewer/app/socket/connection.ts";
 
 interface ResumptionDeps {
   readonly sink: Sink;

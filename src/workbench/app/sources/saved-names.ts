@@ -3,15 +3,10 @@
  * `akka://raft@host:2552`, was saved masked. The live stream is then masked in the same way, as a
  * relay would do it, so that each member stays one member.
  */
-import { MASK } from "../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
-import {
-  type DecodeResult,
-  decode,
-  encode,
-  redactFrame,
-} from "../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../viewer/core/relay/index.ts";
+import { MASK } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import { type DecodeResult, decode, encode, redactFrame } from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 
 interface DecodedText {
   readonly wire: string;

@@ -1,12 +1,12 @@
 /** The real browser, with what the page's own server adds: tokens, peers and a proxy. */
-import { splitAddresses } from "../../../viewer/core/base/index.ts";
-import { type PageAccess, withPast } from "../../../viewer/core/relay/index.ts";
-import { validExporters } from "../../../viewer/app/socket/address.ts";
+import { splitAddresses } from "#viewer/core/base/index.ts";
+import { type PageAccess, withPast } from "#viewer/core/relay/index.ts";
+import { validExporters } from "#viewer/app/socket/address.ts";
 import {
   askWithTimeout,
   createBrowserEnvironment,
-} from "../../../viewer/app/socket/browser-environment.ts";
-import type { BrowserEnvironment, StreamProxy } from "../../../viewer/app/socket/environment.ts";
+} from "#viewer/app/socket/browser-environment.ts";
+import type { BrowserEnvironment, StreamProxy } from "#viewer/app/socket/environment.ts";
 import { noteAdmitted, withKeptToken } from "./exporter-tokens.ts";
 import {
   addPeers,
@@ -17,11 +17,7 @@ import {
   takesServerToken,
   withServerToken,
 } from "./own-server.ts";
-import {
-  type SocketAccess,
-  openSocket,
-  openWebSocket,
-} from "../../../viewer/app/socket/web-socket.ts";
+import { type SocketAccess, openSocket, openWebSocket } from "#viewer/app/socket/web-socket.ts";
 
 const ACCESS: SocketAccess = {
   withTokens: (url) => withKeptToken(withServerToken(url)),

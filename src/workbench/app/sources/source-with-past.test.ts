@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { writePast } from "../../../viewer/core/relay/index.ts";
-import { createFakeSink } from "../../../../tests/support/app/fake-sink.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { writePast } from "#viewer/core/relay/index.ts";
+import { createFakeSink } from "#tests/support/app/fake-sink.ts";
 import type { Sink } from "./source.ts";
 import { hasPast, sourceWithPast } from "./source-with-past.ts";
 

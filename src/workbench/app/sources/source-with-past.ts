@@ -1,8 +1,8 @@
 /** The source of followed logs, which begins with their whole past and may revise it. */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { PAST_PARAMETER, type Past, readPast } from "../../../viewer/core/relay/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { PAST_PARAMETER, type Past, readPast } from "#viewer/core/relay/index.ts";
 import type { Source } from "./source.ts";
-import type { SourceStatus } from "../../../viewer/app/socket/connection.ts";
+import type { SourceStatus } from "#viewer/app/socket/connection.ts";
 
 /** Whether the URL asks the exporter for its past. */
 export function hasPast(url: string): boolean {

@@ -1,11 +1,11 @@
 /** The interface of a source: a live exporter, a recording or a simulation, which emits frames. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Delay } from "../../core/stream/recording/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
-import type { ExporterState } from "../../core/stream/merge/index.ts";
-import type { Stamp } from "../../core/stream/merge/missed-past.ts";
-import type { DecodeResult, Frame } from "../../../viewer/core/protocol/index.ts";
-import type { Close, Connection, FrameSink } from "../../../viewer/app/socket/connection.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Delay } from "#workbench/core/stream/recording/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { ExporterState } from "#workbench/core/stream/merge/index.ts";
+import type { Stamp } from "#workbench/core/stream/merge/missed-past.ts";
+import type { DecodeResult, Frame } from "#viewer/core/protocol/index.ts";
+import type { Close, Connection, FrameSink } from "#viewer/app/socket/connection.ts";
 
 export interface Source {
   /** Calls the sink from now on, until the source is closed. */

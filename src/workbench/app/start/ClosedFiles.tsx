@@ -1,6 +1,6 @@
 /** After a reload, names the files that were open, and offers to choose them again. */
 import { useState } from "react";
-import { displayText } from "../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { readNote, writeNote } from "../browser/index.ts";
 import { openFileText } from "../files/open-file.text.ts";
 import { Dialog } from "../ui/Dialog.tsx";

@@ -1,5 +1,5 @@
 /** A static drawing of a cluster for the start page, with a leader, a dead node and heartbeats. */
-import { type Point, distance } from "../../../viewer/core/base/index.ts";
+import { type Point, distance } from "#viewer/core/base/index.ts";
 import { startText } from "./start.text.ts";
 
 const text = startText.example;

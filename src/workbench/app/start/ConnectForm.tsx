@@ -1,7 +1,7 @@
 /** Connects to a host that the viewer enters, or to a recent one; says how to start an exporter. */
 import { useId, useRef, useState } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import { displayText, trimAddress } from "../../../viewer/core/base/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { displayText, trimAddress } from "#viewer/core/base/index.ts";
 import { startText } from "./start.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { Button, IconButton, MarkedText, AddressField } from "../ui/controls/index.ts";

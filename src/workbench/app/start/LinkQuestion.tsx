@@ -1,8 +1,8 @@
 /** Asks whether a link may open something from another server. */
 import { useEffect, useId, useRef } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import { displayText, splitAddresses } from "../../../viewer/core/base/index.ts";
-import { withoutToken } from "../../../viewer/app/socket/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { displayText, splitAddresses } from "#viewer/core/base/index.ts";
+import { withoutToken } from "#viewer/app/socket/index.ts";
 import { startText } from "./start.text.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { useActions } from "../ui/page/index.ts";

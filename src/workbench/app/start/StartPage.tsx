@@ -1,7 +1,7 @@
 /** The page without a source: everything that can be opened, and an example of what it shows. */
 import { useRef } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { pageText } from "../ui/page.text.ts";
 import { startText } from "./start.text.ts";

@@ -1,5 +1,5 @@
 /** What components can do beside changing the store: open sources and load code. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { Playhead } from "./playhead.ts";
 import type { SessionLogs } from "./session-logs.ts";
 

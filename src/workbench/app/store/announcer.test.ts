@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { createAnnouncer } from "./announcer.ts";
 
 describe("the announcer", () => {

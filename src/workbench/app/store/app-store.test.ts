@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { createAppStore } from "./app-store.ts";
 
 afterEach(() => void vi.useRealTimers());

@@ -4,7 +4,7 @@
  * packets in flight change with every frame, so they stay in the graph.
  */
 import { type StateCreator, type StoreApi, createStore } from "zustand/vanilla";
-import type { GraphModel } from "../../../viewer/app/graph/index.ts";
+import type { GraphModel } from "#viewer/app/graph/index.ts";
 import type { AppActions } from "./actions.ts";
 import { Attachments } from "./attachments.ts";
 import { type ObservedActions, type ObservedState, createClusterSlice } from "./slices/cluster.ts";

@@ -3,15 +3,15 @@
  * sender follows in that term, which exporters report a moment later. The picture would stretch that
  * moment to seconds.
  */
-import { memoizeWeak } from "../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
-import type { DrawnMoment } from "../../../viewer/core/picture/order/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import type { DrawnMoment } from "#viewer/core/picture/order/index.ts";
 import {
   type MessageRecord,
   afterGrant,
   readMessage,
-} from "../../core/history/tell/election-replay/index.ts";
+} from "#workbench/core/history/tell/election-replay/index.ts";
 
 /** The answers of the moment that state a vote. `whole` is the event log up to the true moment. */
 export const castVotesOf = memoizeWeak(

@@ -1,7 +1,7 @@
 /** Decides whether recent messages still confirm the state in view, and when they last did. */
-import { type Instant, since } from "../../../viewer/core/base/index.ts";
-import { mayBeIdle, sourceFreshness } from "../../core/stream/failure-detector/index.ts";
-import { isFromLogs, type Cluster } from "../../../viewer/core/cluster/index.ts";
+import { type Instant, since } from "#viewer/core/base/index.ts";
+import { mayBeIdle, sourceFreshness } from "#workbench/core/stream/failure-detector/index.ts";
+import { isFromLogs, type Cluster } from "#viewer/core/cluster/index.ts";
 import { isPictureStale } from "./connection-phase.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session, SourceName } from "./session.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { STATE, startLiveApp } from "../../../../tests/support/app/app-fixture.ts";
+import { STATE, startLiveApp } from "#tests/support/app/app-fixture.ts";
 import { isPictureStale } from "./connection-phase.ts";
 
 it("greys the picture from a loss until a new connection sends something readable", () => {

@@ -8,10 +8,10 @@ import {
   isGap,
   mayBeIdle,
   sourceFreshness,
-} from "../../core/stream/failure-detector/index.ts";
-import { type Cluster, isFromLogs } from "../../../viewer/core/cluster/index.ts";
-import { type Instant, since } from "../../../viewer/core/base/index.ts";
-import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
+} from "#workbench/core/stream/failure-detector/index.ts";
+import { type Cluster, isFromLogs } from "#viewer/core/cluster/index.ts";
+import { type Instant, since } from "#viewer/core/base/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session } from "./session.ts";
 

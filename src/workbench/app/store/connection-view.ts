@@ -1,5 +1,5 @@
 /** What the page shows of a connection. The playhead keeps one for the instant in view. */
-import type { Duration } from "../../../viewer/core/base/index.ts";
+import type { Duration } from "#viewer/core/base/index.ts";
 
 export type ConnectionState =
   | "connecting"

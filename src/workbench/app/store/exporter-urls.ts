@@ -1,5 +1,5 @@
 /** Lists a live cluster's exporters, to any of which the page may connect after a reload. */
-import { withoutToken } from "../../../viewer/app/socket/index.ts";
+import { withoutToken } from "#viewer/app/socket/index.ts";
 import type { Session } from "./session.ts";
 
 /** The URLs have no tokens. */

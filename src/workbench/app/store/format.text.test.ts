@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { duration, instant } from "../../../viewer/core/base/index.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
 import {
   formatAge,
   formatBytes,

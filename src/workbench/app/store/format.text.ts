@@ -5,7 +5,7 @@ import {
   groupDigits,
   plural,
   since,
-} from "../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 
 /** How long ago, no finer than an eye can follow: “0.4 s ago”, “12 s ago”, “3 min ago”. */
 export function formatAge(age: Duration): string {

@@ -1,7 +1,7 @@
 /** Finds a partition that has just healed. Its card ends a moment later, on longer evidence. */
-import { type Instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
-import { LATE_REPORT_MS, type ReportedProblem } from "../../../viewer/core/protocol/index.ts";
-import { countSidesApart } from "../../core/stream/partitions/index.ts";
+import { type Instant, memoizeWeak } from "#viewer/core/base/index.ts";
+import { LATE_REPORT_MS, type ReportedProblem } from "#viewer/core/protocol/index.ts";
+import { countSidesApart } from "#workbench/core/stream/partitions/index.ts";
 import type { AppState } from "./app-store.ts";
 import { allProblems, ongoingProblems } from "./problems.ts";
 import { flownUntil, partitionInView } from "./partition-in-view.ts";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { toldWin } from "../../../../tests/support/core/wins.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { type Message, encode } from "../../../viewer/core/protocol/index.ts";
-import { createEventLog } from "../../../viewer/core/event-log/index.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { createAppStore } from "./index.ts";
 import { Inbox } from "./inbox.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../viewer/core/event-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { Inbox } from "./inbox.ts";
 import { createAppStore } from "./app-store.ts";
 

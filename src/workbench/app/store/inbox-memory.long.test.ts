@@ -1,11 +1,11 @@
 /** Whatever an exporter sends, again and again, the page's memory stays bounded. */
 import { expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
-import { usedBytes } from "../../../../tests/support/core/index.ts";
-import { createEventLog } from "../../../viewer/core/event-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { usedBytes } from "#tests/support/core/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { createAppStore } from "./index.ts";
-import { shortOrLong } from "../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 import { Inbox } from "./inbox.ts";
 
 const CAPACITY = 262_144;

@@ -1,20 +1,15 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import {
-  type Cluster,
-  EMPTY_CLUSTER,
-  markStale,
-  reduce,
-} from "../../../viewer/core/cluster/index.ts";
-import { type Message, type NodeReport, encode } from "../../../viewer/core/protocol/index.ts";
-import { anyMessage } from "../../../../tests/support/core/index.ts";
-import { pattern, toldWin, winSource } from "../../../../tests/support/core/wins.ts";
-import { createEventLog } from "../../../viewer/core/event-log/index.ts";
-import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER, markStale, reduce } from "#viewer/core/cluster/index.ts";
+import { type Message, type NodeReport, encode } from "#viewer/core/protocol/index.ts";
+import { anyMessage } from "#tests/support/core/index.ts";
+import { pattern, toldWin, winSource } from "#tests/support/core/wins.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import { createAppStore } from "./index.ts";
 import { Inbox } from "./inbox.ts";
-import { REFUSALS_LIMIT } from "../../core/stream/stream-state/message-counts.ts";
+import { REFUSALS_LIMIT } from "#workbench/core/stream/stream-state/message-counts.ts";
 
 function opened(capacity?: number) {
   const eventLog = createEventLog(capacity);

@@ -6,40 +6,40 @@
  * It has no queue: while the page is busy, the socket's own back-pressure slows the exporter down,
  * so that a flood can't fill the memory.
  */
-import { silenceLimits } from "../../core/stream/failure-detector/index.ts";
-import { type Instant, fail, instant, since } from "../../../viewer/core/base/index.ts";
-import { Journal } from "../../core/stream/journal/index.ts";
+import { silenceLimits } from "#workbench/core/stream/failure-detector/index.ts";
+import { type Instant, fail, instant, since } from "#viewer/core/base/index.ts";
+import { Journal } from "#workbench/core/stream/journal/index.ts";
 import {
   ElectionTimers,
   type Explanations,
   type StreamState,
   type Problems,
-} from "../../core/stream/stream-state/index.ts";
-import { type Cluster, type ClusterChange, isNews } from "../../../viewer/core/cluster/index.ts";
+} from "#workbench/core/stream/stream-state/index.ts";
+import { type Cluster, type ClusterChange, isNews } from "#viewer/core/cluster/index.ts";
 import {
   FrameDecoder,
   RecentTexts,
   type Frame,
   type Message,
   type DecodeError,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   type BusyTimes,
   type StreamFindings,
   Intake,
   type IntakeListener,
-} from "../../core/history/intake/index.ts";
+} from "#workbench/core/history/intake/index.ts";
 import {
   type EventLog,
   type FrameText,
   KeptFrames,
   RECORD,
   type PauseKind,
-} from "../../../viewer/core/event-log/index.ts";
-import type { Delay } from "../../core/stream/recording/index.ts";
-import { createNarrator } from "../../core/history/tell/narration/index.ts";
+} from "#viewer/core/event-log/index.ts";
+import type { Delay } from "#workbench/core/stream/recording/index.ts";
+import { createNarrator } from "#workbench/core/history/tell/narration/index.ts";
 import type { Sink, Tap } from "../sources/index.ts";
-import { type SourceStatus, isFailedAttempt } from "../../../viewer/app/socket/index.ts";
+import { type SourceStatus, isFailedAttempt } from "#viewer/app/socket/index.ts";
 import { silenceText } from "./silence.text.ts";
 import { LateFrames } from "./late-frames.ts";
 import { Publisher } from "./publisher.ts";

@@ -15,7 +15,7 @@ export { partitionInView } from "./partition-in-view.ts";
 export { type FormatInstant, instantFormat } from "./instant-format.ts";
 export { createAnnouncer } from "./announcer.ts";
 export { type PageVisit, decideVisit, trustedExporters } from "./page-visit.ts";
-export type { NumberedRefusal, ProtocolCounts } from "../../core/stream/stream-state/index.ts";
+export type { NumberedRefusal, ProtocolCounts } from "#workbench/core/stream/stream-state/index.ts";
 export type {
   JobEvent,
   JobListener,

@@ -1,5 +1,5 @@
 /** Writes instants as the viewer wants them: as time of day, or since the source began. */
-import { type Instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { type Instant, memoizeWeak } from "#viewer/core/base/index.ts";
 import { formatElapsed, formatTimeOfDay, zoneName } from "./format.text.ts";
 import type { AppState } from "./app-store.ts";
 

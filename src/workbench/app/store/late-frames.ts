@@ -2,12 +2,12 @@
  * Keeps the page's own delay out of the cluster's history. A late frame is dated by its `ts` where
  * that is possible. Otherwise the intake is told that its time means little.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import type { Intake } from "../../core/history/intake/index.ts";
-import { CATCH_UP_MS } from "../../core/stream/stream-state/index.ts";
-import type { DecodeResult, Frame } from "../../../viewer/core/protocol/index.ts";
-import type { Delay } from "../../core/stream/recording/index.ts";
-import type { BrowserEnvironment, SourceStatus } from "../../../viewer/app/socket/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Intake } from "#workbench/core/history/intake/index.ts";
+import { CATCH_UP_MS } from "#workbench/core/stream/stream-state/index.ts";
+import type { DecodeResult, Frame } from "#viewer/core/protocol/index.ts";
+import type { Delay } from "#workbench/core/stream/recording/index.ts";
+import type { BrowserEnvironment, SourceStatus } from "#viewer/app/socket/index.ts";
 import type { SourceClock } from "./source-clock.ts";
 
 /**

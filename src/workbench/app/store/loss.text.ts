@@ -1,5 +1,5 @@
 /** Words how a leader was lost, to follow its name. */
-import { LOSS_TEXTS } from "../../core/history/detect/incidents/index.ts";
+import { LOSS_TEXTS } from "#workbench/core/history/detect/incidents/index.ts";
 
 export function lossText(lost: { how: keyof typeof LOSS_TEXTS; isFrozen?: true }): string {
   return lost.isFrozen ? "was frozen" : LOSS_TEXTS[lost.how];

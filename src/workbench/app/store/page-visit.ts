@@ -1,11 +1,6 @@
 /** Decides what the page does when it is opened: connect, ask, or wait. */
-import { joinAddresses, splitAddresses } from "../../../viewer/core/base/index.ts";
-import {
-  exportersIn,
-  isLoopbackUrl,
-  isUrl,
-  parseExporters,
-} from "../../../viewer/app/socket/index.ts";
+import { joinAddresses, splitAddresses } from "#viewer/core/base/index.ts";
+import { exportersIn, isLoopbackUrl, isUrl, parseExporters } from "#viewer/app/socket/index.ts";
 
 export interface PageVisit {
   /** The address's `?exporter=`. Like every URL here, it may be a list of several. */

@@ -1,7 +1,7 @@
 /** The advice for a split follows the members while the page is open. */
 import { expect, it } from "vitest";
-import { writtenPage } from "../../../../tests/support/app/split-fixture.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
+import { writtenPage } from "#tests/support/app/split-fixture.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { allProblems } from "./problems.ts";
 
 /** node-1 and node-2 are cut off from node-5, which leads the others. The exporter is a plain one. */

@@ -2,9 +2,9 @@
  * Finds the network partition (split) at the instant in view. The result is cached, so that the
  * graph, the summary and saved images all show the same one.
  */
-import { type Instant, instant, keptIfSame, memoizeWeak } from "../../../viewer/core/base/index.ts";
-import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
-import { type Cluster, hasSameStatus, isCutOff } from "../../../viewer/core/cluster/index.ts";
+import { type Instant, instant, keptIfSame, memoizeWeak } from "#viewer/core/base/index.ts";
+import type { NodePair } from "#viewer/core/picture/layout/index.ts";
+import { type Cluster, hasSameStatus, isCutOff } from "#viewer/core/cluster/index.ts";
 import {
   canBePartitioned,
   countSidesApart,
@@ -12,10 +12,10 @@ import {
   freshCutAt,
   partitionAmong,
   partitionAt,
-} from "../../core/stream/partitions/index.ts";
-import { isPartitionShown } from "../../core/history/detect/findings/index.ts";
-import type { Partition } from "../../../viewer/core/picture/overlays/index.ts";
-import { LATE_REPORT_MS, type Problem } from "../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/stream/partitions/index.ts";
+import { isPartitionShown } from "#workbench/core/history/detect/findings/index.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
+import { LATE_REPORT_MS, type Problem } from "#viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import { cutsInSlowMotion, toldPartitionAt } from "./replay-cuts.ts";
 import { type Session, problemsTime } from "./session.ts";

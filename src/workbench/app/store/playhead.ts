@@ -1,6 +1,6 @@
 /** The playhead: which instant is in view when it is not the live one, and what moves it. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Loop, StepUnit } from "../../core/history/playhead/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Loop, StepUnit } from "#workbench/core/history/playhead/index.ts";
 import type { Connection } from "./connection-view.ts";
 
 /** The state of playback while an earlier instant is in view. */

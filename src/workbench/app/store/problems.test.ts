@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { type Message, type Origin, encode } from "../../../viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, type Origin, encode } from "#viewer/core/protocol/index.ts";
 import { ongoingProblems } from "./problems.ts";
 
 const DISK = { id: "d", kind: "disk-full", members: ["c"], from: 0, sentence: "c's disk is full." };

@@ -2,22 +2,22 @@
  * The problems of the open source: those that it reports, and those that we find in its
  * messages. Each list stays the same object until it changes.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import { type StreamFinding, type Setup } from "../../core/problems/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type StreamFinding, type Setup } from "#workbench/core/problems/index.ts";
 import {
   type StreamFindings,
   observedProblemOf,
   problemSetupOf,
-} from "../../core/history/intake/index.ts";
-import { wordDoubt } from "../../core/history/detect/findings/index.ts";
-import type { MissingEvidence } from "../../core/stream/analysis/index.ts";
-import { type Cluster, nameOf } from "../../../viewer/core/cluster/index.ts";
+} from "#workbench/core/history/intake/index.ts";
+import { wordDoubt } from "#workbench/core/history/detect/findings/index.ts";
+import type { MissingEvidence } from "#workbench/core/stream/analysis/index.ts";
+import { type Cluster, nameOf } from "#viewer/core/cluster/index.ts";
 import {
   type Problems,
   type ReportedProblem,
   ongoingAmong,
-} from "../../core/stream/stream-state/index.ts";
-import { repeats } from "../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/stream/stream-state/index.ts";
+import { repeats } from "#viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import { instantFormat } from "./instant-format.ts";
 import { type Session, problemsTime } from "./session.ts";

@@ -2,9 +2,9 @@
  * Copies what the inbox has taken in to the store, no more often than is of use: a changed cluster
  * with the next animation frame, and the tables a few times a second.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Intake } from "../../core/history/intake/index.ts";
-import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Intake } from "#workbench/core/history/intake/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import { createAnnouncer } from "./announcer.ts";
 import type { AppStore } from "./app-store.ts";
 import type { Observation, Tables } from "./slices/cluster.ts";

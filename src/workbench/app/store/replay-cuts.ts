@@ -1,12 +1,12 @@
 /** Finds the cuts that a step of slow motion draws: those of the cards, or else of the live graph. */
-import { type Instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
-import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
-import type { NodePair } from "../../../viewer/core/picture/layout/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
-import { IN_FLIGHT_MS } from "../../../viewer/core/protocol/index.ts";
-import { partitionAmong, partitionDuring } from "../../core/stream/partitions/index.ts";
-import type { Partition } from "../../../viewer/core/picture/overlays/index.ts";
+import { type Instant, memoizeWeak } from "#viewer/core/base/index.ts";
+import type { Replay, ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import type { NodePair } from "#viewer/core/picture/layout/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import { IN_FLIGHT_MS } from "#viewer/core/protocol/index.ts";
+import { partitionAmong, partitionDuring } from "#workbench/core/stream/partitions/index.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
 import { sessionProblems } from "./problems.ts";
 import type { Session } from "./session.ts";
 import type { SlowMotion } from "./slices/playback.ts";

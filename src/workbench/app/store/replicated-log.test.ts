@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../tests/support/app/watched-log.ts";
-import { instant, ok, randomFrom } from "../../../viewer/core/base/index.ts";
-import { PastStreamState } from "../../core/history/playhead/index.ts";
-import { TAPE_LIMIT } from "../../core/stream/journal/log-tape.ts";
-import type { Message, RaftFacts } from "../../../viewer/core/protocol/index.ts";
-import { type LogView, cellAt } from "../../core/stream/replicated-log/index.ts";
-import { originOf } from "../../../../tests/support/core/origins.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import { instant, ok, randomFrom } from "#viewer/core/base/index.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
+import { TAPE_LIMIT } from "#workbench/core/stream/journal/log-tape.ts";
+import type { Message, RaftFacts } from "#viewer/core/protocol/index.ts";
+import { type LogView, cellAt } from "#workbench/core/stream/replicated-log/index.ts";
+import { originOf } from "#tests/support/core/origins.ts";
 
 function state(...members: readonly RaftFacts[]): Message {
   const nodes = members.map((raft, n) => ({

@@ -1,6 +1,6 @@
 /** Gives access to a session's replicated log. */
-import { JournalLogHistory } from "../../core/history/detect/replicated-log/index.ts";
-import type { ReplicatedLogHistory } from "../../core/stream/replicated-log/index.ts";
+import { JournalLogHistory } from "#workbench/core/history/detect/replicated-log/index.ts";
+import type { ReplicatedLogHistory } from "#workbench/core/stream/replicated-log/index.ts";
 import type { Session } from "./session.ts";
 
 export function replicatedLogOf({ attachments, journal }: Session): ReplicatedLogHistory {

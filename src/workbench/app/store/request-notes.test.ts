@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../tests/support/app/watched-log.ts";
-import type { ClientRequest } from "../../../viewer/core/protocol/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 
 const WRITE = { id: 1, kind: "write", key: "x", value: "7" } as const;
 

@@ -5,10 +5,10 @@ import {
   happenedText,
   requestSentence,
   toldText,
-} from "../../../viewer/core/clients/index.ts";
-import { type ClusterChange, nameOf } from "../../../viewer/core/cluster/index.ts";
-import type { RequestNote } from "../../../viewer/core/event-log/index.ts";
-import type { ClientRequest, RequestOutcome } from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/clients/index.ts";
+import { type ClusterChange, nameOf } from "#viewer/core/cluster/index.ts";
+import type { RequestNote } from "#viewer/core/event-log/index.ts";
+import type { ClientRequest, RequestOutcome } from "#viewer/core/protocol/index.ts";
 
 interface Step extends TonedText {
   /** The request with only the facts that this step tells. */

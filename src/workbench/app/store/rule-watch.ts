@@ -2,9 +2,9 @@
  * Finds broken rules of Raft in what a session receives. The checker is loaded only when a message
  * first mentions a term, because most exporters never do.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Violation } from "../../core/history/detect/violation.ts";
-import type { Message } from "../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Violation } from "#workbench/core/history/detect/violation.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import type { MessageListener } from "./inbox.ts";
 import type { TestFault } from "./session.ts";
 

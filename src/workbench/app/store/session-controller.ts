@@ -5,10 +5,10 @@
  * One live session may go on in the background, where it receives messages but leaves the store
  * alone.
  */
-import { type Instant, WallClock, instant } from "../../../viewer/core/base/index.ts";
-import { DEFAULT_CAPACITY, createEventLog } from "../../../viewer/core/event-log/index.ts";
+import { type Instant, WallClock, instant } from "#viewer/core/base/index.ts";
+import { DEFAULT_CAPACITY, createEventLog } from "#viewer/core/event-log/index.ts";
 import { type Source, type Tap, hasPast } from "../sources/index.ts";
-import type { BrowserEnvironment, Close } from "../../../viewer/app/socket/index.ts";
+import type { BrowserEnvironment, Close } from "#viewer/app/socket/index.ts";
 import { type LoadRuleChecker, RuleWatch } from "./rule-watch.ts";
 import { outdatedAt } from "./confirmation.ts";
 import { Inbox } from "./inbox.ts";

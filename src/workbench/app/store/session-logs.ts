@@ -1,13 +1,13 @@
 /** What the viewer knows of the logs that a session was made of. The diagnosis supplies it. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { NodeGap, TimelineGroups } from "../../core/picture/timeline/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { NodeGap, TimelineGroups } from "#workbench/core/picture/timeline/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import type {
   Evidence,
   Explanation,
   Problem,
   ReportedHealth,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** A message or a node's change that the page shows, and whose log line can be looked up. */
 export interface ShownFact {

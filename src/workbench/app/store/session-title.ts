@@ -1,7 +1,7 @@
 /** What the open source is called, in a form that is safe to display. */
-import { displayText } from "../../../viewer/core/base/index.ts";
-import { originTraits } from "../../../viewer/core/protocol/index.ts";
-import { hostAndPort } from "../../../viewer/app/socket/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session } from "./session.ts";
 

@@ -1,18 +1,18 @@
 /** A session is one open source, together with everything received from it. */
-import { type Duration, type Instant, START } from "../../../viewer/core/base/index.ts";
-import type { BusyTimes, StreamFindings } from "../../core/history/intake/index.ts";
-import type { Violation } from "../../core/history/detect/violation.ts";
-import type { EventLog, KeptFrames } from "../../../viewer/core/event-log/index.ts";
-import type { Journal } from "../../core/stream/journal/index.ts";
+import { type Duration, type Instant, START } from "#viewer/core/base/index.ts";
+import type { BusyTimes, StreamFindings } from "#workbench/core/history/intake/index.ts";
+import type { Violation } from "#workbench/core/history/detect/violation.ts";
+import type { EventLog, KeptFrames } from "#viewer/core/event-log/index.ts";
+import type { Journal } from "#workbench/core/stream/journal/index.ts";
 import type {
   ElectionTimers,
   Explanations,
   Problems,
-} from "../../core/stream/stream-state/index.ts";
-import type { RecordingEntry } from "../../core/stream/recording/index.ts";
+} from "#workbench/core/stream/stream-state/index.ts";
+import type { RecordingEntry } from "#workbench/core/stream/recording/index.ts";
 import type { ClusterExporters, Tap } from "../sources/index.ts";
-import type { SourceStatus } from "../../../viewer/app/socket/index.ts";
-import type { ColorTerms } from "../../../viewer/core/picture/theme/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
+import type { ColorTerms } from "#viewer/core/picture/theme/index.ts";
 import type { Attachments } from "./attachments.ts";
 import type { SessionLogs } from "./session-logs.ts";
 import type { PlaybackControls } from "./simulation-view.ts";

@@ -1,6 +1,6 @@
 /** The one history of a session, which the situation and all components read. */
-import { EventLogHistory } from "../../core/history/intake/index.ts";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { sessionProblems } from "./problems.ts";
 import type { Session } from "./session.ts";
 

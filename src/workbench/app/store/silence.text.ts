@@ -1,5 +1,5 @@
 /** The words for a time in which nothing arrived. The inbox notes them in the event log. */
-import { type Duration, duration, formatDuration } from "../../../viewer/core/base/index.ts";
+import { type Duration, duration, formatDuration } from "#viewer/core/base/index.ts";
 
 export const silenceText = {
   isBehind: (span: Duration) => `This page has been behind for ${inSeconds(span)}`,

@@ -2,8 +2,8 @@
  * The types by which the playback controls, sharing and embedding use a simulation. The simulation
  * itself is in `classroom/app`.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Close } from "../../../viewer/app/socket/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Close } from "#viewer/app/socket/index.ts";
 
 export interface SimulationPlayback {
   readonly playing: boolean;

@@ -5,17 +5,17 @@
  * last message, so an outage doesn't grow while we can't see it. Doubts and partitions are added
  * only while messages confirm the state.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import { outageClockAt } from "../../core/history/explain/index.ts";
-import { silenceLimits } from "../../core/stream/failure-detector/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { outageClockAt } from "#workbench/core/history/explain/index.ts";
+import { silenceLimits } from "#workbench/core/stream/failure-detector/index.ts";
 import {
   type OutageClock,
   type Situation,
   type TimedOutage,
   assessSituation,
-} from "../../core/stream/analysis/index.ts";
-import { type Cluster, lastKnownCluster } from "../../../viewer/core/cluster/index.ts";
-import type { ReportedProblem } from "../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/stream/analysis/index.ts";
+import { type Cluster, lastKnownCluster } from "#viewer/core/cluster/index.ts";
+import type { ReportedProblem } from "#viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import { confirmedTime, lastConfirmation } from "./confirmation.ts";
 import { isPictureStale } from "./connection-phase.ts";

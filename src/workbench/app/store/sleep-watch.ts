@@ -3,8 +3,8 @@
  * closing, and since the page never sends, it then looks like that of an idle exporter for hours.
  * On some systems the page's clock runs on in a sleep, so a long stall counts as one too.
  */
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
-import type { BrowserEnvironment, SourceStatus } from "../../../viewer/app/socket/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { BrowserEnvironment, SourceStatus } from "#viewer/app/socket/index.ts";
 import { isRelayed } from "./connection-phase.ts";
 
 /**

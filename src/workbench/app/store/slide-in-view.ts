@@ -1,14 +1,14 @@
 /** The logs, values and requests that a step of slow motion shows. */
-import { type Cluster, EMPTY_CLUSTER } from "../../../viewer/core/cluster/index.ts";
-import { PastStreamState } from "../../core/history/playhead/index.ts";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import { type Cluster, EMPTY_CLUSTER } from "#viewer/core/cluster/index.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   SlideSource,
   cutOfElectionStep,
   instantOfStep,
   slideAt,
-} from "../../core/history/tell/slide/index.ts";
-import type { LogView } from "../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/history/tell/slide/index.ts";
+import type { LogView } from "#workbench/core/stream/replicated-log/index.ts";
 import type { AppState } from "./app-store.ts";
 import { replicatedLogOf } from "./replicated-log.ts";
 import type { Session } from "./session.ts";

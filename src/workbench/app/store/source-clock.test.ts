@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { OwnDelay, instant, ok } from "../../../viewer/core/base/index.ts";
+import { OwnDelay, instant, ok } from "#viewer/core/base/index.ts";
 import { SourceClock } from "./source-clock.ts";
 
 const NOW = 1_800_000_000_000;

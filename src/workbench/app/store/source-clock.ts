@@ -10,8 +10,8 @@ import {
   duration,
   instant,
   since,
-} from "../../../viewer/core/base/index.ts";
-import type { DecodeResult, Frame } from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/base/index.ts";
+import type { DecodeResult, Frame } from "#viewer/core/protocol/index.ts";
 
 /** A frame that is delayed by less than this counts as on time. */
 const LATE_MS = 250;

@@ -1,5 +1,5 @@
 /** Tells sources apart, so that what the viewer has chosen in one ends with it. */
-import { memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import type { Session } from "./session.ts";
 
 let count = 0;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { watchLog } from "../../../../tests/support/app/watched-log.ts";
-import type { RaftFacts } from "../../../viewer/core/protocol/index.ts";
-import { termColor } from "../../../viewer/core/picture/theme/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import type { RaftFacts } from "#viewer/core/protocol/index.ts";
+import { termColor } from "#viewer/core/picture/theme/index.ts";
 
 function watch() {
   const { inbox, send } = watchLog();

@@ -5,9 +5,9 @@
  * For example, term 9 has the colour of term 1. If the logs still hold entries of term 1, it
  * borrows that of term 10. Then term 10 borrows that of term 11.
  */
-import type { ClusterChange, KnownNodes } from "../../../viewer/core/cluster/index.ts";
-import { TERM_COLORS, termColor } from "../../../viewer/core/picture/theme/index.ts";
-import { parseLogTerms } from "../../core/history/detect/replicated-log/index.ts";
+import type { ClusterChange, KnownNodes } from "#viewer/core/cluster/index.ts";
+import { TERM_COLORS, termColor } from "#viewer/core/picture/theme/index.ts";
+import { parseLogTerms } from "#workbench/core/history/detect/replicated-log/index.ts";
 
 /** The most terms that are remembered. A cut-off member may go through several in a second. */
 const TERMS_LIMIT = 10_000;

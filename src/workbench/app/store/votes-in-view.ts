@@ -1,14 +1,14 @@
 /** Counts the votes at the instant in view, once for the graph, the summary and saved images. */
-import { type Instant, instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant, memoizeWeak } from "#viewer/core/base/index.ts";
 import {
   LiveVoteCounter,
   type LiveVotes,
   NO_VOTES,
   type RoundFailure,
   type RoundScope,
-} from "../../core/history/tell/election-replay/index.ts";
-import { CIRCLE_LIMIT } from "../../../viewer/core/picture/layout/index.ts";
-import type { EventLog } from "../../../viewer/core/event-log/index.ts";
+} from "#workbench/core/history/tell/election-replay/index.ts";
+import { CIRCLE_LIMIT } from "#viewer/core/picture/layout/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import type { AppState } from "./app-store.ts";
 import { castVotesOf } from "./cast-votes.ts";
 import type { Session } from "./session.ts";

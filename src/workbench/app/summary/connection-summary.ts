@@ -1,6 +1,6 @@
 /** The summary's sentences about a connection that is silent or gone. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import { isFromLogs } from "../../../viewer/core/cluster/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { isFromLogs } from "#viewer/core/cluster/index.ts";
 import { findMemberAt } from "../incidents/alarms/other-exporters.ts";
 import { formatColumnAge } from "../store/format.text.ts";
 import { type Connection, type AppState, watchedUrl } from "../store/index.ts";

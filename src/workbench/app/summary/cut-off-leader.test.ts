@@ -1,7 +1,7 @@
 /** What the page says while the leader is cut off, and the others fail to elect one. */
 import { expect, it } from "vitest";
-import { change, pageOfThree } from "../../../../tests/support/app/three-members.ts";
-import { instant, requireValue } from "../../../viewer/core/base/index.ts";
+import { change, pageOfThree } from "#tests/support/app/three-members.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
 import { incidentCards } from "../incidents/cards/incident-cards.ts";
 import { summarize } from "./summarize.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";

@@ -1,6 +1,6 @@
 /** The summary's sentences about elections: how the leader was elected, or who is a candidate. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import { quoteCandidate } from "../../core/history/tell/election-replay/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { quoteCandidate } from "#workbench/core/history/tell/election-replay/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { formatColumnAge } from "../store/format.text.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
@@ -14,9 +14,9 @@ import {
   type LastElection,
 } from "./recent-past.ts";
 import { FRESH_MS } from "./reading-time.ts";
-import { isFromLogs } from "../../../viewer/core/cluster/index.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
-import { longWin } from "../../core/history/detect/incidents/index.ts";
+import { isFromLogs } from "#viewer/core/cluster/index.ts";
+import type { Situation } from "#workbench/core/stream/analysis/index.ts";
+import { longWin } from "#workbench/core/history/detect/incidents/index.ts";
 import { findFirstTerm } from "../store/votes-in-view.ts";
 import { describeMajority } from "./win-summary.ts";
 import { lossText } from "../store/loss.text.ts";

@@ -1,8 +1,8 @@
 /** An exporter may report the new leader just before it demotes the old one. */
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { sessionHistory } from "../store/index.ts";
 import { findLastElection } from "./recent-past.ts";
 

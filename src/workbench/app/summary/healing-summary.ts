@@ -1,6 +1,6 @@
 /** Tells that a cut has healed. */
-import { compareNames } from "../../../viewer/core/base/index.ts";
-import { type Situation, absenceClause } from "../../core/stream/analysis/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
+import { type Situation, absenceClause } from "#workbench/core/stream/analysis/index.ts";
 import { findHealedCut } from "../store/healed-cut.ts";
 import type { AppState } from "../store/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";

@@ -1,5 +1,5 @@
 /** What a sentence for students says of the heartbeats of a leader that is not known to be lost. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { AppState } from "../store/index.ts";
 import { summaryText as text } from "./summary.text.ts";
 

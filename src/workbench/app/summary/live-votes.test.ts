@@ -1,12 +1,12 @@
 /** What the graph and the sentence tell of an election while it goes on. */
 import { expect, it } from "vitest";
-import { replaysIn, watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { replaysIn, watchRun } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { votesInView } from "../store/votes-in-view.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 import { summarize } from "./summarize.ts";
-import { originOf } from "../../../../tests/support/core/origins.ts";
+import { originOf } from "#tests/support/core/origins.ts";
 
 function read({ store, live }: ReturnType<typeof fakePage>) {
   const state = store.getState();

@@ -1,8 +1,8 @@
 /** Tells of a write that was lost or committed late, a snapshot or a return, beside the other news. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
-import { requestsOf } from "../../../viewer/core/clients/index.ts";
-import { originTraits } from "../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Situation } from "#workbench/core/stream/analysis/index.ts";
+import { requestsOf } from "#viewer/core/clients/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import { findLogNews } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";

@@ -1,10 +1,10 @@
 /** What the page says when a split heals, and the old leader's writes are lost or commit late. */
 import { expect, it } from "vitest";
-import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { anyWin } from "../../../../tests/support/core/wins.ts";
-import { requireValue } from "../../../viewer/core/base/index.ts";
-import { leadersOf } from "../../../viewer/core/cluster/index.ts";
+import { watchDemo } from "#tests/support/app/demo-fixture.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { anyWin } from "#tests/support/core/wins.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { leadersOf } from "#viewer/core/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { wordsOf } from "./wordings.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";

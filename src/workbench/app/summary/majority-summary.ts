@@ -1,5 +1,5 @@
 /** The summary's sentences about a leader, or the node that reports to us, that has no majority. */
-import { absenceClause, type Situation } from "../../core/stream/analysis/index.ts";
+import { absenceClause, type Situation } from "#workbench/core/stream/analysis/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 

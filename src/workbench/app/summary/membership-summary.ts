@@ -1,7 +1,7 @@
 /** The sentence about members that have just joined or left the cluster. */
-import { type Instant, countOf, groupBy, listOf } from "../../../viewer/core/base/index.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
-import { isFromLogs, majorityOf } from "../../../viewer/core/cluster/index.ts";
+import { type Instant, countOf, groupBy, listOf } from "#viewer/core/base/index.ts";
+import type { Situation } from "#workbench/core/stream/analysis/index.ts";
+import { isFromLogs, majorityOf } from "#viewer/core/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";

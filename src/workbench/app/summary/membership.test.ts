@@ -1,7 +1,7 @@
 /** What the page makes of `add` and `delete` from an exporter without extensions. */
 import { describe, expect, it } from "vitest";
-import { shownIn } from "../../../../tests/support/app/exporter-runs.ts";
-import { plainExporter } from "../../../../tests/support/app/told-sentences.ts";
+import { shownIn } from "#tests/support/app/exporter-runs.ts";
+import { plainExporter } from "#tests/support/app/told-sentences.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 
 describe.each([

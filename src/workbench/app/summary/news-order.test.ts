@@ -1,9 +1,9 @@
 /** Which news the sentence begins with, and which it leaves out, when there are several. */
 import { expect, it } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { plainExporter } from "../../../../tests/support/app/told-sentences.ts";
-import { toldWin } from "../../../../tests/support/core/wins.ts";
-import { instant, requireValue } from "../../../viewer/core/base/index.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { plainExporter } from "#tests/support/app/told-sentences.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";

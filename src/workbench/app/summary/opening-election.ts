@@ -1,5 +1,5 @@
 /** Where a link to an election opens, the sentence tells that election, whatever else is news. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { AppState, Session } from "../store/index.ts";
 import { describeElection } from "./election-summary.ts";
 import type { SummarySentence } from "./summary.text.ts";

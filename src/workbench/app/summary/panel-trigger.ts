@@ -1,5 +1,5 @@
 /** Decides when a problem is reason enough to open the side panel without being asked. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { AppState } from "../store/index.ts";
 import { isDemo } from "../store/session-title.ts";
 import { hasTroubleLasted } from "./recent-past.ts";

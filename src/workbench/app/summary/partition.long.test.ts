@@ -1,9 +1,9 @@
 /** What the page says, moment by moment, of real partitions whose streams are merged. */
 import { expect, it } from "vitest";
-import { shownIn } from "../../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { mergeRun } from "../../../../tests/support/pfsd-runs.ts";
-import { toldWin } from "../../../../tests/support/core/wins.ts";
+import { shownIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { mergeRun } from "#tests/support/pfsd-runs.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 import { ongoingProblems } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { sessionHistory } from "../store/index.ts";
 import { findTurningPoints } from "./recent-past.ts";
 

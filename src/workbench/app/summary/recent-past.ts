@@ -2,8 +2,8 @@
  * All that the summary reads of the past, as data: the last election, and what else is news. Where a
  * function takes `after` and `now`, “this time” is from just after the one up to the other.
  */
-import { type Instant, groupBy } from "../../../viewer/core/base/index.ts";
-import type { Election } from "../../core/history/explain/index.ts";
+import { type Instant, groupBy } from "#viewer/core/base/index.ts";
+import type { Election } from "#workbench/core/history/explain/index.ts";
 import {
   type Incident,
   type LOSS_TEXTS,
@@ -12,8 +12,8 @@ import {
   isOneChange,
   kindOf,
   type GapChanges,
-} from "../../core/history/detect/incidents/index.ts";
-import { type ClusterNode, isTakingPart, leadersOf } from "../../../viewer/core/cluster/index.ts";
+} from "#workbench/core/history/detect/incidents/index.ts";
+import { type ClusterNode, isTakingPart, leadersOf } from "#viewer/core/cluster/index.ts";
 import { isGapPassing } from "../incidents/cards/incident-cards.ts";
 import { lostWriteCards } from "../incidents/cards/lost-write-cards.ts";
 import { sessionElections } from "../slow-motion/index.ts";

@@ -1,6 +1,6 @@
 /** The sentence about what a new connection has shown to be different. */
-import { gapMembersText } from "../../core/history/detect/incidents/index.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
+import { gapMembersText } from "#workbench/core/history/detect/incidents/index.ts";
+import type { Situation } from "#workbench/core/stream/analysis/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import type { AppState } from "../store/index.ts";
 import { FRESH_MS } from "./reading-time.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { type Cluster, EMPTY_CLUSTER, reduce } from "../../../viewer/core/cluster/index.ts";
-import type { ClientRequest } from "../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import { withRequestNews } from "./request-news.ts";
 import type { SummarySentence } from "./summary.text.ts";
-import { originOf } from "../../../../tests/support/core/origins.ts";
-import { anyWin, pattern, toldWin, winSource } from "../../../../tests/support/core/wins.ts";
+import { originOf } from "#tests/support/core/origins.ts";
+import { anyWin, pattern, toldWin, winSource } from "#tests/support/core/wins.ts";
 
 const TOLD = "The write x = 7 got no answer.";
 

@@ -2,14 +2,10 @@
  * Lets the summary tell a client's request, or a *press* of one of the demo's buttons, while that is
  * news.
  */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import {
-  type MemberRequest,
-  requestSentence,
-  requestsOf,
-} from "../../../viewer/core/clients/index.ts";
-import { type Cluster, isCandidate, isIsolated } from "../../../viewer/core/cluster/index.ts";
-import { originTraits } from "../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { type MemberRequest, requestSentence, requestsOf } from "#viewer/core/clients/index.ts";
+import { type Cluster, isCandidate, isIsolated } from "#viewer/core/cluster/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
 import type { TurningPoints } from "./recent-past.ts";

@@ -1,9 +1,9 @@
 /** Tells of a member that has just restarted, while the leader has yet to confirm that it follows. */
-import { compareNames, plural } from "../../../viewer/core/base/index.ts";
-import { namesText } from "../../core/history/detect/incidents/index.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
-import { DISAGREEMENT } from "../../core/stream/merge/index.ts";
-import { followsLeader } from "../../../viewer/core/protocol/index.ts";
+import { compareNames, plural } from "#viewer/core/base/index.ts";
+import { namesText } from "#workbench/core/history/detect/incidents/index.ts";
+import type { Situation } from "#workbench/core/stream/analysis/index.ts";
+import { DISAGREEMENT } from "#workbench/core/stream/merge/index.ts";
+import { followsLeader } from "#viewer/core/protocol/index.ts";
 import type { AppState } from "../store/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { FRESH_MS } from "./reading-time.ts";

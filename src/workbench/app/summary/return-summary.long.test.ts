@@ -1,6 +1,6 @@
 /** The sentence about a return, on recordings that end where it is read. */
 import { expect, test } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
 import { buildStatusLine, connectionOf } from "../ui/status/index.ts";
 import { summarize } from "./summarize.ts";
 

@@ -1,9 +1,9 @@
 /** Tells of a follower that has caught up, or of an old leader that has heard its successor. */
-import { instant } from "../../../viewer/core/base/index.ts";
-import { BURST_PAUSE_MS } from "../../core/history/detect/replicated-log/index.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
-import { requestsOf } from "../../../viewer/core/clients/index.ts";
-import { type MemberReturn, entriesText } from "../../core/stream/replicated-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { BURST_PAUSE_MS } from "#workbench/core/history/detect/replicated-log/index.ts";
+import type { Situation } from "#workbench/core/stream/analysis/index.ts";
+import { requestsOf } from "#viewer/core/clients/index.ts";
+import { type MemberReturn, entriesText } from "#workbench/core/stream/replicated-log/index.ts";
 import { NEWS_MS } from "../slow-motion/log-news.ts";
 import type { AppState } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";

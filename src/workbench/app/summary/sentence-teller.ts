@@ -1,5 +1,5 @@
 /** Puts together the sentence that the page shows, which also depends on the one before it. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState, Connection } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";

@@ -1,7 +1,7 @@
 /** What the sentence and the log say of a real pfsd that is sent a snapshot, and of old reports. */
 import { expect, it } from "vitest";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { cellAt } from "../../core/stream/replicated-log/index.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { cellAt } from "#workbench/core/stream/replicated-log/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { summarize } from "./summarize.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";

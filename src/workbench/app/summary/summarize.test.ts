@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { fakeStorage, startApp, startLiveApp } from "../../../../tests/support/app/app-fixture.ts";
-import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
-import { watchExporter } from "../../../../tests/support/app/watched-exporter.ts";
-import { watchRun } from "../../../../tests/support/app/exporter-runs.ts";
-import { START, requireValue } from "../../../viewer/core/base/index.ts";
-import { encode } from "../../../viewer/core/protocol/index.ts";
+import { fakeStorage, startApp, startLiveApp } from "#tests/support/app/app-fixture.ts";
+import { watchDemo } from "#tests/support/app/demo-fixture.ts";
+import { watchExporter } from "#tests/support/app/watched-exporter.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { START, requireValue } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { listHosts, restoreTokens } from "../header/host-list.ts";
 import type { AppState } from "../store/index.ts";
 import { latestElection } from "../slow-motion/WatchButton.tsx";
@@ -13,8 +13,8 @@ import { hasPersistentProblem } from "./panel-trigger.ts";
 import { summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
-import { originOf } from "../../../../tests/support/core/origins.ts";
-import { anyWin, pattern, toldWin, winSource } from "../../../../tests/support/core/wins.ts";
+import { originOf } from "#tests/support/core/origins.ts";
+import { anyWin, pattern, toldWin, winSource } from "#tests/support/core/wins.ts";
 
 const nowIn = ({ session }: AppState) => session?.liveTime() ?? START;
 

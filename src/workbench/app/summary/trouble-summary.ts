@@ -1,7 +1,7 @@
 /** The summary's sentences about a partition, an outage or a problem, and an election beside them. */
-import { type Situation, sentenceAfter } from "../../core/stream/analysis/index.ts";
-import { LATE_REPORT_MS } from "../../../viewer/core/protocol/index.ts";
-import { partitionSentence } from "../../core/stream/partitions/index.ts";
+import { type Situation, sentenceAfter } from "#workbench/core/stream/analysis/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
+import { partitionSentence } from "#workbench/core/stream/partitions/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { findUncommittedWrite } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";

@@ -1,7 +1,7 @@
 /** The sentence during a vote is short and steady, also for an exporter without extensions. */
 import { expect, it } from "vitest";
-import { plainExporter, readRecording } from "../../../../tests/support/app/told-sentences.ts";
-import { toldWin } from "../../../../tests/support/core/wins.ts";
+import { plainExporter, readRecording } from "#tests/support/app/told-sentences.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 
 /** Five members, whose leader a has gone down. */
 function afterCrash() {

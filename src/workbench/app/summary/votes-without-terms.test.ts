@@ -1,7 +1,7 @@
 /** The tallies of exporters that give no term with their nodes, their events, or either. */
 import { describe, expect, it } from "vitest";
-import { replaysIn } from "../../../../tests/support/app/exporter-runs.ts";
-import { plainExporter } from "../../../../tests/support/app/told-sentences.ts";
+import { replaysIn } from "#tests/support/app/exporter-runs.ts";
+import { plainExporter } from "#tests/support/app/told-sentences.ts";
 
 describe.each(["nothing", "nodes", "events"])("with terms on %s", (where) => {
   const ofNode = (term: number) => (where === "nodes" ? { raft: { term } } : {});

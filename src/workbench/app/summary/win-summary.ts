@@ -1,7 +1,7 @@
 /** What the summary and a screen reader say of the votes of a leader that has just won. */
-import { compareNames } from "../../../viewer/core/base/index.ts";
-import { isLearner, majorityOf } from "../../../viewer/core/cluster/index.ts";
-import { namesText } from "../../core/history/detect/incidents/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
+import { isLearner, majorityOf } from "#viewer/core/cluster/index.ts";
+import { namesText } from "#workbench/core/history/detect/incidents/index.ts";
 import type { AppState } from "../store/index.ts";
 import { votesInView } from "../store/votes-in-view.ts";
 import { shortLabel } from "../ui/controls/index.ts";

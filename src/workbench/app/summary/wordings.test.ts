@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { plainExporter } from "../../../../tests/support/app/told-sentences.ts";
-import { toldWin } from "../../../../tests/support/core/wins.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { describeLoss } from "../../core/stream/replicated-log/index.ts";
+import { plainExporter } from "#tests/support/app/told-sentences.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { describeLoss } from "#workbench/core/stream/replicated-log/index.ts";
 import { type SummarySentence, summaryText, withCaveat } from "./summary.text.ts";
 import { listWordings, wordsOf } from "./wordings.ts";
 

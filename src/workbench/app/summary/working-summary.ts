@@ -1,11 +1,11 @@
 /** The summary's sentence about a cluster that still works, though members may be missing. */
-import { groupBy } from "../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import {
   type MissingMember,
   type Situation,
   absenceClause,
-} from "../../core/stream/analysis/index.ts";
-import { followsLeader } from "../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/stream/analysis/index.ts";
+import { followsLeader } from "#viewer/core/protocol/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";

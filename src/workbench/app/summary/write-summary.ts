@@ -1,10 +1,10 @@
 /** What the summary tells of ordinary writes, and of those that leaders take during a partition. */
-import type { Instant } from "../../../viewer/core/base/index.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
-import { requestsOf } from "../../../viewer/core/clients/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
-import { originTraits } from "../../../viewer/core/protocol/index.ts";
-import type { PartitionLeaders } from "../../core/stream/partitions/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Situation } from "#workbench/core/stream/analysis/index.ts";
+import { requestsOf } from "#viewer/core/clients/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
+import type { PartitionLeaders } from "#workbench/core/stream/partitions/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import {
   type UncommittedWrite,

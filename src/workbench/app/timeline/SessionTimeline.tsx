@@ -1,9 +1,9 @@
 /** The timeline of the open source: who led, and each node's role, over time. A click seeks. */
 import { useMemo } from "react";
-import { STEPPER } from "../../../viewer/app/input/double-click.ts";
-import { duration } from "../../../viewer/core/base/index.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
+import { duration } from "#viewer/core/base/index.ts";
 import type { TimelineStage } from "./canvas/index.ts";
-import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { TIMELINE_KEYS } from "../keys/keys.ts";
 import { type FormatInstant, type AppState, instantFormat, sourceKey } from "../store/index.ts";
 import { timelineText } from "./time.text.ts";

@@ -1,13 +1,13 @@
 /** The buttons and grips of the marked time range, and the name of the chosen marker. */
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import type { TimelineStage, TimeRangeEnd, TimeRangeInView } from "./canvas/index.ts";
-import { shortcutOf } from "../../../viewer/app/input/key-table.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { TIMELINE_KEYS } from "../keys/keys.ts";
 import { timelineText } from "./time.text.ts";
 import { passFocusOn } from "../ui/pass-focus-on.ts";
 import { Button, IconButton } from "../ui/controls/index.ts";
-import type { Instant } from "../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 
 export function TimeRangeTools({ stage }: { stage: TimelineStage }) {
   const { markers, chosen, isNaming } = stage.state;

@@ -1,8 +1,8 @@
 /** The timeline and the chip for the live cluster call a time without a leader what the header does. */
 import { afterEach, expect, it, vi } from "vitest";
-import { change, pageOfThree } from "../../../../tests/support/app/three-members.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
-import { instantText } from "../../core/picture/timeline/index.ts";
+import { change, pageOfThree } from "#tests/support/app/three-members.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { instantText } from "#workbench/core/picture/timeline/index.ts";
 import { AlarmMonitor } from "../incidents/alarms/alarm-monitor.ts";
 import { instantFormat } from "../store/index.ts";
 import { createTimelineState } from "./canvas/timeline-state.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { TimelineMarker } from "../../core/picture/timeline/index.ts";
+import type { TimelineMarker } from "#workbench/core/picture/timeline/index.ts";
 import { MARKER_LIMIT, newMarker } from "./markers.ts";
 
 it("bounds the markers, and gives one instant only one", () => {

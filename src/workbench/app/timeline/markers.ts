@@ -1,5 +1,5 @@
 /** The rules for markers that the timeline and the playback controls share. */
-import type { TimelineMarker } from "../../core/picture/timeline/index.ts";
+import type { TimelineMarker } from "#workbench/core/picture/timeline/index.ts";
 
 export const MARKER_LIMIT = 100;
 

@@ -1,5 +1,5 @@
 /** Texts of the playback controls and of the timeline. */
-import { type Duration, type Instant, formatDuration } from "../../../viewer/core/base/index.ts";
+import { type Duration, type Instant, formatDuration } from "#viewer/core/base/index.ts";
 import {
   formatCount,
   formatInstant,

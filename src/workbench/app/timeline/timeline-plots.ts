@@ -1,7 +1,7 @@
 /** The plots below the timeline, loaded on first use. */
-import { plotDataOf } from "../../core/history/tell/figures/index.ts";
+import { plotDataOf } from "#workbench/core/history/tell/figures/index.ts";
 import type { DrawnTimeline } from "./canvas/index.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { lazyPart } from "../ui/lazy-part.tsx";
 import type { DrawPlots } from "./plots/Plots.tsx";
 

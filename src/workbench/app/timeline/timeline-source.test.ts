@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
-import type { Incident } from "../../core/history/detect/incidents/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Incident } from "#workbench/core/history/detect/incidents/index.ts";
 import { isExpectedInTest } from "./timeline-source.ts";
 
 const NOW = instant(60_000);

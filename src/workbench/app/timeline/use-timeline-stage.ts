@@ -1,6 +1,6 @@
 /** Mounts the timeline in its element, and keeps it up to date with the store. */
 import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from "react";
-import { type Instant, instant } from "../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   type TimeRangeInView,
   type TimelineSource,

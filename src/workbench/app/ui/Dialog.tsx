@@ -1,7 +1,7 @@
 /** A modal dialog, built on the browser's `<dialog>` element. */
 import { type ReactNode, useId, useLayoutEffect, useRef } from "react";
-import { moveFocus, showModal } from "../../../viewer/app/input/focus.ts";
-import { isRepeatedClick } from "../../../viewer/app/input/double-click.ts";
+import { moveFocus, showModal } from "#viewer/app/input/focus.ts";
+import { isRepeatedClick } from "#viewer/app/input/double-click.ts";
 import { pageText } from "./page.text.ts";
 import { IconButton } from "./controls/index.ts";
 

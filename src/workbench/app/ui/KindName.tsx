@@ -1,6 +1,6 @@
 /** Shows the name of a kind of message. The name comes from the exporter, so it is sanitised. */
-import { displayText } from "../../../viewer/core/base/index.ts";
-import { LABEL_LIMIT } from "../../../viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { LABEL_LIMIT } from "#viewer/core/protocol/index.ts";
 import { pageText } from "./page.text.ts";
 
 const KIND_LENGTH = 40;

@@ -1,11 +1,6 @@
 /** A small icon for a kind of message, with the shape and colour that it has in the graph. */
 import type { CSSProperties } from "react";
-import {
-  kindStyle,
-  looksOf,
-  packetPath,
-  voteOfKind,
-} from "../../../viewer/core/picture/theme/index.ts";
+import { kindStyle, looksOf, packetPath, voteOfKind } from "#viewer/core/picture/theme/index.ts";
 import { VoteMark } from "./controls/index.ts";
 import { useAppStore } from "./page/index.ts";
 

@@ -1,6 +1,6 @@
 /** A button that opens a menu below itself, or above it where there is no room. */
 import { type ReactNode, type RefObject, useState } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { type MenuGroup, MenuList } from "./MenuList.tsx";
 
 export function MenuButton(props: {

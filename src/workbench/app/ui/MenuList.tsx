@@ -2,8 +2,8 @@
 import { ControlledMenu, MenuItem as MenuRow, SubMenu } from "@szhsin/react-menu";
 import type { KeyboardEvent, RefObject } from "react";
 import { flushSync } from "react-dom";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
-import type { Point } from "../../../viewer/core/base/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import type { Point } from "#viewer/core/base/index.ts";
 import { Icon } from "./controls/index.ts";
 
 export interface MenuItem {

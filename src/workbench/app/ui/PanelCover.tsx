@@ -1,7 +1,7 @@
 /** Shows something in the side panel's place until it is closed, such as a full legend. */
 import { type ReactNode, useEffect, useEffectEvent, useRef } from "react";
 import { createPortal } from "react-dom";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { IconButton } from "./controls/index.ts";
 import { usePage } from "./page/index.ts";
 

@@ -3,7 +3,7 @@
  * fall to the body, where the playback keys do nothing.
  */
 import { type RefObject, useEffect, useLayoutEffect } from "react";
-import { moveFocus } from "../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 
 /** True if the play button should have got the focus, but was not on the page yet. */
 let isWaiting = false;

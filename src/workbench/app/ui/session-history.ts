@@ -1,20 +1,20 @@
 /** Gives components the history of the current session, and moves the playhead to incidents. */
-import { type Instant, START, instant, memoizeWeak } from "../../../viewer/core/base/index.ts";
+import { type Instant, START, instant, memoizeWeak } from "#viewer/core/base/index.ts";
 import {
   type EventLogHistory,
   type StreamFindings,
   streamProblems,
-} from "../../core/history/intake/index.ts";
-import type { Episode } from "../../core/history/explain/index.ts";
+} from "#workbench/core/history/intake/index.ts";
+import type { Episode } from "#workbench/core/history/explain/index.ts";
 import {
   type Incident,
   type NameOfUuid,
   kindOf,
   worstProblem,
-} from "../../core/history/detect/incidents/index.ts";
-import { instantOfRecord } from "../../../viewer/core/event-log/index.ts";
-import type { Cluster } from "../../../viewer/core/cluster/index.ts";
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/history/detect/incidents/index.ts";
+import { instantOfRecord } from "#viewer/core/event-log/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { shortLabel } from "./controls/index.ts";
 import {
   type Actions,

@@ -1,5 +1,5 @@
 /** The CSS classes for the colours of terms. */
-import type { ColorTerms } from "../../../viewer/core/picture/theme/index.ts";
+import type { ColorTerms } from "#viewer/core/picture/theme/index.ts";
 import { useAppStore } from "./page/index.ts";
 
 /** There are eight classes, so term 9 looks like term 1 unless `colorTerms` says otherwise. */

@@ -1,5 +1,5 @@
 /** Splits text that arrives in parts into lines, and skips those that are too long to keep. */
-import { copyString, countOf } from "../../../viewer/core/base/index.ts";
+import { copyString, countOf } from "#viewer/core/base/index.ts";
 
 /** The default for the longest line, in characters. It suits what a Raft program prints. */
 const LINE_LIMIT = 1_000_000;

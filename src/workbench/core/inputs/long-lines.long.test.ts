@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { fileOf, readInputs } from "../../../../tests/support/core/index.ts";
-import { FRAME_LIMIT } from "../../../viewer/core/protocol/index.ts";
+import { fileOf, readInputs } from "#tests/support/core/index.ts";
+import { FRAME_LIMIT } from "#viewer/core/protocol/index.ts";
 import { RECORDING_LIMITS } from "../stream/recording/index.ts";
-import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 
 const MESSAGE = '{"type":"state","data":{"nodes":[]}}';
 const LONG = "x".repeat(RECORDING_LIMITS.lineLetters + 2_000_000);

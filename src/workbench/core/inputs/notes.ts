@@ -1,5 +1,5 @@
 /** Collects notes for the user about files that were skipped, converted or read only in part. */
-import { countOf, displayText } from "../../../viewer/core/base/index.ts";
+import { countOf, displayText } from "#viewer/core/base/index.ts";
 import { InputError } from "./input-types.ts";
 
 /** The notes name only this many skipped files, since a folder may have thousands of them. */

@@ -2,10 +2,10 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import * as fc from "fast-check";
 import { packTar } from "modern-tar";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { createLineWriter, headerLine } from "../stream/recording/index.ts";
-import { fileOf, readInputs, sampleFile, zipOf } from "../../../../tests/support/core/index.ts";
-import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
+import { fileOf, readInputs, sampleFile, zipOf } from "#tests/support/core/index.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 import { NO_TIMES } from "./to-recording.ts";
 
 const CLEAN = new TextDecoder().decode(gunzipSync(sampleFile("headed.ndjson.gz")));

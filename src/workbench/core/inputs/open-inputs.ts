@@ -1,5 +1,5 @@
 /** Opens files together: as one recording, or as the logs of a cluster's members. */
-import { countOf, displayText, instant, requireValue } from "../../../viewer/core/base/index.ts";
+import { countOf, displayText, instant, requireValue } from "#viewer/core/base/index.ts";
 import { LINE, type RecordingHeader, createLineWriter } from "../stream/recording/index.ts";
 import {
   InputError,

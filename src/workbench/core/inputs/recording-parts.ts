@@ -5,7 +5,7 @@
 import { RECORDING_LIMITS, readRecordingLine } from "../stream/recording/index.ts";
 import type { OpenedRecording, RecordingPart } from "./input-types.ts";
 import { InputNotes } from "./notes.ts";
-import { joinBytes } from "../../../viewer/core/base/index.ts";
+import { joinBytes } from "#viewer/core/base/index.ts";
 
 const LINE_END = 0x0a;
 const LINE_MB = Math.floor(RECORDING_LIMITS.lineBytes / 1e6);

@@ -1,6 +1,6 @@
 /** Finds the texts in a file or an archive, and recognises each one's format by its beginning. */
-import { isObject, parseJson } from "../../../viewer/core/base/index.ts";
-import { frameParts } from "../../../viewer/core/protocol/index.ts";
+import { isObject, parseJson } from "#viewer/core/base/index.ts";
+import { frameParts } from "#viewer/core/protocol/index.ts";
 import { LINE, type RecordingHeader, readRecordingLine } from "../stream/recording/index.ts";
 import { InputError, type NamedBytes, type TextFormats } from "./input-types.ts";
 import { JsonCutter } from "./json-cutter.ts";

@@ -1,6 +1,6 @@
 /** Converts an exporter's messages from other formats into the lines of a recording. */
-import { instant, isObject, parseJson } from "../../../viewer/core/base/index.ts";
-import { FRAME_LIMIT, base64FrameText } from "../../../viewer/core/protocol/index.ts";
+import { instant, isObject, parseJson } from "#viewer/core/base/index.ts";
+import { FRAME_LIMIT, base64FrameText } from "#viewer/core/protocol/index.ts";
 import {
   LINE,
   RECORDING_LIMITS,

@@ -1,12 +1,12 @@
 /** Arrows stay readable: no label hides them, they cross no member, and they are no stubs. */
 import { expect, it } from "vitest";
-import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
-import { type Point, type Size, distance, instant } from "../../../viewer/core/base/index.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
+import { type Point, type Size, distance, instant } from "#viewer/core/base/index.ts";
 import type { ReplayStep } from "../history/tell/election-replay/index.ts";
-import type { Partition } from "../../../viewer/core/picture/overlays/index.ts";
-import { type Curve, pointOn } from "../../../viewer/core/picture/arrows/index.ts";
-import { createSceneComposer } from "../../../viewer/core/picture/scene/compose-scene.ts";
-import type { Scene } from "../../../viewer/core/picture/scene/scene.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
+import { type Curve, pointOn } from "#viewer/core/picture/arrows/index.ts";
+import { createSceneComposer } from "#viewer/core/picture/scene/compose-scene.ts";
+import type { Scene } from "#viewer/core/picture/scene/scene.ts";
 
 /** The stage in windows of 1280x720 and 390x664. */
 const DESKTOP = { width: 760, height: 512 };

@@ -1,20 +1,16 @@
 /** The graph in slow motion, and what labels say there and live. */
 import { expect, it } from "vitest";
-import {
-  arrowsOf,
-  createPictureFixture,
-  textsOf,
-} from "../../../../tests/support/core/picture-fixture.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { arrowsOf, createPictureFixture, textsOf } from "#tests/support/core/picture-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import type { ReplayStep } from "../history/tell/election-replay/index.ts";
-import type { StepMessage } from "../../../viewer/core/picture/overlays/index.ts";
-import type { Box } from "../../../viewer/core/picture/layout/index.ts";
-import { fitCamera } from "../../../viewer/core/picture/scene/camera.ts";
+import type { StepMessage } from "#viewer/core/picture/overlays/index.ts";
+import type { Box } from "#viewer/core/picture/layout/index.ts";
+import { fitCamera } from "#viewer/core/picture/scene/camera.ts";
 import {
   type PictureInput,
   createSceneComposer,
-} from "../../../viewer/core/picture/scene/compose-scene.ts";
-import { NODE_FLAG, type Scene } from "../../../viewer/core/picture/scene/scene.ts";
+} from "#viewer/core/picture/scene/compose-scene.ts";
+import { NODE_FLAG, type Scene } from "#viewer/core/picture/scene/scene.ts";
 
 const ASKED: StepMessage = {
   record: 1,

@@ -1,14 +1,14 @@
 import { describe, expect, it, vi } from "vitest";
-import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
-import { instant } from "../../../viewer/core/base/index.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import type { ReplayStep } from "../history/tell/election-replay/index.ts";
 import { ElectionTimers, StreamState } from "../stream/stream-state/index.ts";
-import { decode } from "../../../viewer/core/protocol/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import {
   type PictureInput,
   createSceneComposer,
-} from "../../../viewer/core/picture/scene/compose-scene.ts";
-import { composeTimers } from "../../../viewer/core/picture/scene/compose-timers.ts";
+} from "#viewer/core/picture/scene/compose-scene.ts";
+import { composeTimers } from "#viewer/core/picture/scene/compose-timers.ts";
 
 function cluster(names = "abc") {
   const fixture = createPictureFixture(names.split(""));

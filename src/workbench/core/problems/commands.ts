@@ -5,7 +5,7 @@
  * logs. So a value with unusual characters is replaced by a placeholder. Each command must also
  * work during the outage: it asks a member that is up, and needs a leader only if one is known.
  */
-import type { NextStep } from "../../../viewer/core/protocol/index.ts";
+import type { NextStep } from "#viewer/core/protocol/index.ts";
 import type { Case, Program, Setup } from "./finding.ts";
 
 /**

@@ -4,7 +4,7 @@
  * cluster, and the two make a `Case`. The `KindOfProblem` turns that case into sentences and a next
  * step.
  */
-import type { YesNoUnknown } from "../../../viewer/core/cluster/index.ts";
+import type { YesNoUnknown } from "#viewer/core/cluster/index.ts";
 import type {
   Effect,
   Evidence,
@@ -14,7 +14,7 @@ import type {
   NextStep,
   Sides,
   Problem,
-} from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { When } from "./when.ts";
 
 /** Optional details of a finding. The file of each kind explains those that it reads. */

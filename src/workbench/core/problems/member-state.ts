@@ -8,8 +8,8 @@ import {
   isTakingPart,
   saysLeaderless,
   statusOf,
-} from "../../../viewer/core/cluster/index.ts";
-import { type Problem, followsLeader } from "../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Problem, followsLeader } from "#viewer/core/protocol/index.ts";
 
 const ROLES: Readonly<Record<NodeStatus, string>> = {
   leader: "leader",

@@ -1,6 +1,6 @@
 /** Turns findings of any kind into problems, and sorts problems for an answer. */
 import { causesFirst, kindRank } from "../stream/analysis/index.ts";
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { Setup } from "./finding.ts";
 import { KINDS } from "./kinds.ts";
 import { type ProblemFinding, wordProblem } from "./word-problem.ts";

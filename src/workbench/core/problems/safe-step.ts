@@ -3,7 +3,7 @@
  * command is shown only if it has the form of one in `commands.ts`, and its link only if it is
  * https.
  */
-import type { NextStep } from "../../../viewer/core/protocol/index.ts";
+import type { NextStep } from "#viewer/core/protocol/index.ts";
 
 const HOST = String.raw`(?:\w[\w.-]*|\[[\da-fA-F:]+\])`;
 const ORIGIN = String.raw`(?:https?:\/\/${HOST}:\d+|URLS?|PEER_URL|HOST:8222)`;

@@ -1,5 +1,5 @@
 /** Compares the sides of two partitions. */
-import type { Sides } from "../../../viewer/core/protocol/index.ts";
+import type { Sides } from "#viewer/core/protocol/index.ts";
 
 /** Whether `sides` separate any two members that are together in `others`. */
 export function separatesMore(sides: Sides, others: Sides): boolean {

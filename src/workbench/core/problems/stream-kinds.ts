@@ -2,7 +2,7 @@
  * The kinds of problem that can be found in an exporter's stream. They are listed apart from
  * `KINDS`, so that the live page need not load the words of all the others.
  */
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { KindOfProblem, Setup } from "./finding.ts";
 import type { ProblemKind } from "./kinds.ts";
 import { CANNOT_FORWARD } from "./kinds/cannot-forward.ts";

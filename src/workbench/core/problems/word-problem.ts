@@ -1,12 +1,6 @@
 /** Gives a finding its words and its next step. */
-import {
-  capital,
-  listOf,
-  displayText,
-  duration,
-  formatDuration,
-} from "../../../viewer/core/base/index.ts";
-import type { Problem } from "../../../viewer/core/protocol/index.ts";
+import { capital, listOf, displayText, duration, formatDuration } from "#viewer/core/base/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { BACKGROUND, etcdPage } from "./commands.ts";
 import type { Case, KindOfProblem, Occurrence, Setup } from "./finding.ts";
 import type { ProblemKind } from "./kinds.ts";

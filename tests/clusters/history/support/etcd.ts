@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { freePorts } from "../../support/free-ports.ts";
 import { type ServerProcess, eventually, startServer } from "../../support/servers.ts";
 import { readVotes } from "./etcd-disk.ts";

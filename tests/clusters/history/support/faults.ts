@@ -1,5 +1,5 @@
 /** The faults, each with what causes the elections that follow. They fit every system. */
-import { requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { sleep } from "../../support/servers.ts";
 import type { Recorder } from "./recorder.ts";
 import type { Cut } from "./test-cluster.ts";

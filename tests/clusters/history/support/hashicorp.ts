@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { freePorts } from "../../support/free-ports.ts";
 import { type ServerProcess, eventually, startServer } from "../../support/servers.ts";
 import { SlowDisks } from "./slow-disk.ts";

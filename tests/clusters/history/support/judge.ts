@@ -1,11 +1,7 @@
 /** Compares the history that logs tell with what truly happened. */
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import {
-  type LogHistory,
-  LogReader,
-  historyOf,
-} from "../../../../src/diagnosis/core/logs/index.ts";
+import { type LogHistory, LogReader, historyOf } from "#diagnosis/core/logs/index.ts";
 import type { CauseMark, FaultTruth, Truth } from "./truth.ts";
 
 type Election = LogHistory["elections"][number];

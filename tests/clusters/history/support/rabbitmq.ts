@@ -1,6 +1,6 @@
 /** A quorum queue of RabbitMQ, whose members have the names of their nodes. */
 import { join } from "node:path";
-import { requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { RabbitCluster } from "../../support/rabbitmq.ts";
 import type { RabbitNode } from "../../support/rabbitmq-node.ts";
 import { type ServerProcess, eventually, sleep } from "../../support/servers.ts";

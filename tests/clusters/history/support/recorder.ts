@@ -1,7 +1,7 @@
 /** Asks every member again and again who leads, and notes what the script does. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { CauseKind } from "../../../../src/diagnosis/core/logs/history/log-history.ts";
+import type { CauseKind } from "#diagnosis/core/logs/history/log-history.ts";
 import { eventually, sleep } from "../../support/servers.ts";
 import { shiftTimes } from "./shift-times.ts";
 import type { TestCluster } from "./test-cluster.ts";

@@ -1,5 +1,5 @@
 /** What truly happened to a cluster: what the script did, and what the members answered. */
-import type { CauseKind } from "../../../../src/diagnosis/core/logs/history/log-history.ts";
+import type { CauseKind } from "#diagnosis/core/logs/history/log-history.ts";
 import type { VoteOnDisk } from "./test-cluster.ts";
 
 /** Elections from `at` on are caused by one of these, until the next mark. */

@@ -1,7 +1,7 @@
 /** Runs the commands that Raftglass advises against the broken cluster and no other. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { safeStep } from "../../../../src/workbench/core/problems/index.ts";
+import { safeStep } from "#workbench/core/problems/index.ts";
 import { type Member, type OutageCluster, run } from "./cluster.ts";
 import { answerOf } from "./answer.ts";
 import { RECORDING, type TriedStep } from "./truth.ts";

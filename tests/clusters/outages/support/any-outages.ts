@@ -1,5 +1,5 @@
 /** Outages that every system can be put into in the same way. */
-import { requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { SlowDisks, fillDisk } from "../../history/support/slow-disk.ts";
 import { certificates } from "../../support/certificates.ts";
 import { sleep } from "../../support/servers.ts";

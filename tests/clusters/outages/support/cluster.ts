@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { type Link, type Passes, openLink } from "../../history/support/links.ts";
 import { type Certificates, certificates } from "../../support/certificates.ts";
 import { freePorts } from "../../support/free-ports.ts";

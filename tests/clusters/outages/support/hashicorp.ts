@@ -1,7 +1,7 @@
 /** Clusters of Consul, Nomad and Vault for outages: servers only, which call nobody else. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { eventually } from "../../support/servers.ts";
 import { type Member, OutageCluster, type Settings, jsonAt, textAt } from "./cluster.ts";
 

@@ -1,7 +1,7 @@
 /** Compares what `raftglass history --json` says of a saved outage with the truth. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { DATA_LOSS } from "../../../../src/workbench/core/problems/index.ts";
+import { DATA_LOSS } from "#workbench/core/problems/index.ts";
 import { freeFolder } from "../../support/servers.ts";
 import { type Answer, type AnswerProblem, type Source, answerOf } from "./answer.ts";
 import type { OutageRun } from "./systems.ts";

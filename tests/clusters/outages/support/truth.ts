@@ -1,6 +1,6 @@
 /** What is saved of an outage, beside the logs and the bridge's recording. */
-import type { ProblemKind } from "../../../../src/workbench/core/problems/index.ts";
-import type { ClusterState } from "../../../../src/workbench/core/stream/analysis/index.ts";
+import type { ProblemKind } from "#workbench/core/problems/index.ts";
+import type { ClusterState } from "#workbench/core/stream/analysis/index.ts";
 
 export const RECORDING = "bridge.ndjson";
 

@@ -1,6 +1,6 @@
 /** Explains why elections start, are won or lost, why leaders step down and votes are refused. */
 
-import type { VoteRequest } from "../../../../src/classroom/core/raft/messages.ts";
+import type { VoteRequest } from "#classroom/core/raft/messages.ts";
 import {
   type RaftMessage,
   NOBODY,
@@ -10,8 +10,8 @@ import {
   lastIndex,
   lastTerm,
   votersOf,
-} from "../../../../src/classroom/core/raft/index.ts";
-import { namesOf } from "../../../../src/classroom/core/invariants/index.ts";
+} from "#classroom/core/raft/index.ts";
+import { namesOf } from "#classroom/core/invariants/index.ts";
 import type { Explanation, NameOfNode, SteppedFact } from "./explanation-text.ts";
 
 export function explainElections(fact: SteppedFact, nameOf: NameOfNode): readonly Explanation[] {

@@ -1,6 +1,6 @@
 /** Explains why something happened in a step, in one sentence each. */
 
-import type { WorldFact } from "../../../../src/classroom/core/simulation/world/fact.ts";
+import type { WorldFact } from "#classroom/core/simulation/world/fact.ts";
 import { explainElections } from "./elections.ts";
 import { explainLogs } from "./logs.ts";
 import type { Explanation, NameOfNode } from "./explanation-text.ts";

@@ -1,7 +1,7 @@
 /** An explanation of something that happened in a simulated cluster. */
 
-import type { NodeId } from "../../../../src/classroom/core/raft/index.ts";
-import type { WorldFact } from "../../../../src/classroom/core/simulation/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
+import type { WorldFact } from "#classroom/core/simulation/index.ts";
 
 export type SteppedFact = Extract<WorldFact, { type: "stepped" }>;
 

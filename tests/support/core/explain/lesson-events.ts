@@ -1,14 +1,14 @@
 /** What happens during a lesson's step, for its transcript: a sentence for each event. */
-import type { StatusCause } from "../../../../src/classroom/core/simulation/world/fact.ts";
-import { type PlannedStep, playStep } from "../../../../src/classroom/core/lessons/index.ts";
-import type { NodeId } from "../../../../src/classroom/core/raft/index.ts";
+import type { StatusCause } from "#classroom/core/simulation/world/fact.ts";
+import { type PlannedStep, playStep } from "#classroom/core/lessons/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
 import {
   type WorldFact,
   type Microseconds,
   type Operation,
   type World,
   hostOf,
-} from "../../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { explain } from "./explain.ts";
 
 interface LessonEvent {

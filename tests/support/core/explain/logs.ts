@@ -1,6 +1,6 @@
 /** Explains commits, rejected entries, snapshots and membership changes. */
 
-import { commitWords } from "../../../../src/classroom/app/simulation/engine/commit-words.ts";
+import { commitWords } from "#classroom/app/simulation/engine/commit-words.ts";
 import {
   type RaftMessage,
   type RaftNode,
@@ -8,8 +8,8 @@ import {
   isJoint,
   lastIndex,
   termAt,
-} from "../../../../src/classroom/core/raft/index.ts";
-import { namesOf } from "../../../../src/classroom/core/invariants/index.ts";
+} from "#classroom/core/raft/index.ts";
+import { namesOf } from "#classroom/core/invariants/index.ts";
 import type { Explanation, NameOfNode, SteppedFact } from "./explanation-text.ts";
 
 export function explainLogs(fact: SteppedFact, nameOf: NameOfNode): readonly Explanation[] {

@@ -3,16 +3,16 @@ import type {
   Incident,
   LeaderLoss,
   Leadership,
-} from "../../../../src/workbench/core/history/detect/incidents/index.ts";
+} from "#workbench/core/history/detect/incidents/index.ts";
 import {
   type Account,
   type AccountSources,
   accountOf,
-} from "../../../../src/workbench/core/history/explain/account.ts";
-import { HistoryBuilder } from "../../../../src/workbench/core/history/detect/tracks/history-builder.ts";
-import { lossRule } from "../../../../src/workbench/core/history/explain/index.ts";
-import { EMPTY_CLUSTER, apply, openDraft } from "../../../../src/viewer/core/cluster/index.ts";
-import type { Rules } from "../../../../src/workbench/core/history/explain/rules/table.ts";
+} from "#workbench/core/history/explain/account.ts";
+import { HistoryBuilder } from "#workbench/core/history/detect/tracks/history-builder.ts";
+import { lossRule } from "#workbench/core/history/explain/index.ts";
+import { EMPTY_CLUSTER, apply, openDraft } from "#viewer/core/cluster/index.ts";
+import type { Rules } from "#workbench/core/history/explain/rules/table.ts";
 import {
   type Example,
   type Examples,

@@ -1,9 +1,6 @@
 /** Examples of the rules that say which incident explains another. */
-import {
-  type Incident,
-  electionIncident,
-} from "../../../../src/workbench/core/history/detect/incidents/index.ts";
-import { explainingIncident } from "../../../../src/workbench/core/history/explain/causes.ts";
+import { type Incident, electionIncident } from "#workbench/core/history/detect/incidents/index.ts";
+import { explainingIncident } from "#workbench/core/history/explain/causes.ts";
 import {
   type Example,
   type Examples,

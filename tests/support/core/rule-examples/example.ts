@@ -1,13 +1,13 @@
 /** What an example of a rule is, and the incidents that examples are made of. Times are in seconds. */
-import { type Instant, instant } from "../../../../src/viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   type Absence,
   type Incident,
   type LeaderlessIncident,
   problemIncident,
-} from "../../../../src/workbench/core/history/detect/incidents/index.ts";
-import type { Rules } from "../../../../src/workbench/core/history/explain/rules/table.ts";
-import type { ReportedProblem } from "../../../../src/viewer/core/protocol/index.ts";
+} from "#workbench/core/history/detect/incidents/index.ts";
+import type { Rules } from "#workbench/core/history/explain/rules/table.ts";
+import type { ReportedProblem } from "#viewer/core/protocol/index.ts";
 import { problem } from "../problem-fixture.ts";
 
 export interface Example {

@@ -1,8 +1,8 @@
 /** Holds the surfaces against each other: cards, band, `history` and slow motion. */
-import { type Election, wasWatched } from "../../../../src/workbench/core/history/explain/index.ts";
-import { kindOf } from "../../../../src/workbench/core/history/detect/incidents/index.ts";
-import type { ElectionReplay } from "../../../../src/workbench/core/history/tell/election-replay/index.ts";
-import { timelineIncidentsOf } from "../../../../src/workbench/core/picture/timeline/index.ts";
+import { type Election, wasWatched } from "#workbench/core/history/explain/index.ts";
+import { kindOf } from "#workbench/core/history/detect/incidents/index.ts";
+import type { ElectionReplay } from "#workbench/core/history/tell/election-replay/index.ts";
+import { timelineIncidentsOf } from "#workbench/core/picture/timeline/index.ts";
 import { verdictAt } from "../../../support/verdicts.ts";
 import { type Stream, entriesOf } from "../../laws/stream.ts";
 import { claimText, isSpell } from "./claims.ts";

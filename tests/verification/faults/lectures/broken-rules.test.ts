@@ -1,8 +1,8 @@
 /** Plants broken rules in a simulated lecture on pfsd, and holds their cards against its truth. */
 import { expect, it } from "vitest";
-import { RuleFinder } from "../../../../src/classroom/app/own-raft/rule-finder.ts";
-import { instant } from "../../../../src/viewer/core/base/index.ts";
-import type { Violation } from "../../../../src/workbench/core/history/detect/violation.ts";
+import { RuleFinder } from "#classroom/app/own-raft/rule-finder.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Violation } from "#workbench/core/history/detect/violation.ts";
 import type { Line } from "../../laws/stream.ts";
 import { claimsOfIncident } from "./claims.ts";
 import { judgeClaim } from "./judge-claims.ts";

@@ -1,9 +1,6 @@
 /** What the surfaces claim about the past, as data. Nothing here reads a sentence. */
-import type {
-  Incident,
-  LeaderLoss,
-} from "../../../../src/workbench/core/history/detect/incidents/index.ts";
-import type { StreamFinding } from "../../../../src/workbench/core/problems/index.ts";
+import type { Incident, LeaderLoss } from "#workbench/core/history/detect/incidents/index.ts";
+import type { StreamFinding } from "#workbench/core/problems/index.ts";
 
 /** Something that was so for a time. The flags say which of its ends are only bounds. */
 export interface Spell {

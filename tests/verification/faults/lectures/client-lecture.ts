@@ -2,11 +2,11 @@
  * Gives a lecture once more, with a teacher who writes, reads and retries at any member. Requests
  * change who wins the elections, so the lecture whose past is judged stays without them.
  */
-import { leaderOf } from "../../../../src/classroom/core/simulation/index.ts";
-import { instant } from "../../../../src/viewer/core/base/index.ts";
-import { canRetry, requestsOf } from "../../../../src/viewer/core/clients/index.ts";
-import type { Cluster } from "../../../../src/viewer/core/cluster/index.ts";
-import { type Message, encode } from "../../../../src/viewer/core/protocol/index.ts";
+import { leaderOf } from "#classroom/core/simulation/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { canRetry, requestsOf } from "#viewer/core/clients/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 import { fakePage } from "../../../support/app/fake-session.ts";
 import { type Pick, picker } from "../../truth/faults.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";

@@ -1,5 +1,5 @@
 /** What clients asked and were told, and what the members did. It ignores the simulator's own list. */
-import type { LogEntry, NodeId } from "../../../../src/classroom/core/raft/index.ts";
+import type { LogEntry, NodeId } from "#classroom/core/raft/index.ts";
 import {
   type FactListener,
   type World,
@@ -7,8 +7,8 @@ import {
   hostOf,
   isCut,
   parseCommand,
-} from "../../../../src/classroom/core/simulation/index.ts";
-import type { ClientRequest, RequestObstacle } from "../../../../src/viewer/core/protocol/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import type { ClientRequest, RequestObstacle } from "#viewer/core/protocol/index.ts";
 
 export type Asked = Pick<ClientRequest, "kind" | "value" | "retryOf"> & { readonly node: NodeId };
 

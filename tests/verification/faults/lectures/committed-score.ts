@@ -1,5 +1,5 @@
 /** What the committed score keeps of each lecture, and which totals it compares. */
-import { sumOf } from "../../../../src/viewer/core/base/index.ts";
+import { sumOf } from "#viewer/core/base/index.ts";
 import type { Total } from "../score-file.ts";
 import { type LectureScore, MISTAKES, type Mistake } from "./score.ts";
 

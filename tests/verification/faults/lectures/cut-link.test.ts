@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { writeReplayOf } from "../../../../src/workbench/app/slow-motion/writes.ts";
-import { cutsInSlowMotion } from "../../../../src/workbench/app/store/replay-cuts.ts";
+import { writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import { cutsInSlowMotion } from "#workbench/app/store/replay-cuts.ts";
 import { shownIn } from "../../../support/app/exporter-runs.ts";
 import { drawLecture } from "./lecture.ts";
 import { play } from "./play.ts";

@@ -1,8 +1,8 @@
 /** In the demo, messages are slow, so a leader may learn of a higher term seconds after its campaign. */
 import { expect, test } from "vitest";
-import { demoSetup } from "../../../../server/classroom/simulation/cluster-setup.ts";
-import { sessionElections } from "../../../../src/workbench/app/slow-motion/index.ts";
-import { numberedIn } from "../../../../src/workbench/app/slow-motion/step-links.ts";
+import { demoSetup } from "#server/classroom/simulation/cluster-setup.ts";
+import { sessionElections } from "#workbench/app/slow-motion/index.ts";
+import { numberedIn } from "#workbench/app/slow-motion/step-links.ts";
 import {
   type FactListener,
   advance,
@@ -10,8 +10,8 @@ import {
   leaderOf,
   milliseconds,
   worldAfter,
-} from "../../../../src/classroom/core/simulation/index.ts";
-import { LATE_REPORT_MS } from "../../../../src/viewer/core/protocol/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import type { Line } from "../../laws/stream.ts";
 import { demoReporter } from "./sources.ts";
 import { ViewedPage } from "./surfaces.ts";

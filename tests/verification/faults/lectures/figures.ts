@@ -1,5 +1,5 @@
 /** The limits and aims of a run of lectures. Faults that overlap can leave too little evidence. */
-import { sumOf } from "../../../../src/viewer/core/base/index.ts";
+import { sumOf } from "#viewer/core/base/index.ts";
 import { type Figure, NONE, atLeast, atMost } from "../../limits.ts";
 import type { SourceName } from "./lecture.ts";
 import type { LectureScore, Mistake } from "./score.ts";

@@ -1,5 +1,5 @@
 /** Holds one claim against the true past. */
-import { firstIndexWhere } from "../../../../src/viewer/core/base/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
 import { type Claim, type Happening, type Spell, isSpell } from "./claims.ts";
 import {
   type TrueEvent,

@@ -1,14 +1,10 @@
 /** Holds the page's table of requests, and the members' values, against what is true at that moment. */
-import { isEmpty } from "../../../../src/viewer/core/picture/scene/compose-values.ts";
-import { termAt } from "../../../../src/classroom/core/raft/index.ts";
-import { type World, hostOf } from "../../../../src/classroom/core/simulation/index.ts";
-import {
-  type MemberRequest,
-  requestsOf,
-  storedValueOf,
-} from "../../../../src/viewer/core/clients/index.ts";
-import type { Cluster } from "../../../../src/viewer/core/cluster/index.ts";
-import type { ClientRequest } from "../../../../src/viewer/core/protocol/index.ts";
+import { isEmpty } from "#viewer/core/picture/scene/compose-values.ts";
+import { termAt } from "#classroom/core/raft/index.ts";
+import { type World, hostOf } from "#classroom/core/simulation/index.ts";
+import { type MemberRequest, requestsOf, storedValueOf } from "#viewer/core/clients/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import { nameOf } from "../simulated-cluster.ts";
 import type { ClientTruth, TrueRequest } from "./client-truth.ts";
 

@@ -1,6 +1,6 @@
 /** Holds the reasons for refusals, and what is said of restarts, against the true past. */
-import type { Absence } from "../../../../src/workbench/core/history/detect/incidents/index.ts";
-import type { Refusal } from "../../../../src/workbench/core/history/tell/election-replay/index.ts";
+import type { Absence } from "#workbench/core/history/detect/incidents/index.ts";
+import type { Refusal } from "#workbench/core/history/tell/election-replay/index.ts";
 import { type Hearing, momentsIn } from "./judge-claims.ts";
 import type { TruePast, TrueVote } from "./true-past.ts";
 

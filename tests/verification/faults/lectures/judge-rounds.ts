@@ -1,5 +1,5 @@
 /** Holds what a folded step of an election says of its members against the true past. */
-import type { ReplayStep } from "../../../../src/workbench/core/history/tell/election-replay/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import { type Hearing, momentsIn } from "./judge-claims.ts";
 import { type TrueMoment, isLinked, reaches, reachesMajority } from "./true-past.ts";
 

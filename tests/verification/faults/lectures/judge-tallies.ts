@@ -1,8 +1,8 @@
 /** Holds the live tallies, and the reasons for failed rounds, against the votes that were really cast. */
-import type { AppState } from "../../../../src/workbench/app/store/index.ts";
-import { failureInView, votesInView } from "../../../../src/workbench/app/store/votes-in-view.ts";
-import type { RoundFailure } from "../../../../src/workbench/core/history/tell/election-replay/index.ts";
-import type { VoteTally } from "../../../../src/viewer/core/picture/overlays/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
+import { failureInView, votesInView } from "#workbench/app/store/votes-in-view.ts";
+import type { RoundFailure } from "#workbench/core/history/tell/election-replay/index.ts";
+import type { VoteTally } from "#viewer/core/picture/overlays/index.ts";
 import type { PlayedLecture } from "./play.ts";
 import type { TrueEvent, TruePast } from "./true-past.ts";
 

@@ -1,18 +1,12 @@
 /** Holds the sentence about a write, and the cards of lost writes, against each entry's true story. */
-import { lostWriteCards } from "../../../../src/workbench/app/incidents/cards/lost-write-cards.ts";
-import {
-  findLastWrite,
-  findUncommittedWrite,
-} from "../../../../src/workbench/app/slow-motion/index.ts";
-import type { Session } from "../../../../src/workbench/app/store/index.ts";
-import { toldPartitionAt } from "../../../../src/workbench/app/store/replay-cuts.ts";
-import { replicatedLogOf } from "../../../../src/workbench/app/store/replicated-log.ts";
-import { instant } from "../../../../src/viewer/core/base/index.ts";
-import {
-  type EntryId,
-  commitMs,
-} from "../../../../src/workbench/core/stream/replicated-log/index.ts";
-import { partitionLeaders } from "../../../../src/workbench/core/stream/partitions/index.ts";
+import { lostWriteCards } from "#workbench/app/incidents/cards/lost-write-cards.ts";
+import { findLastWrite, findUncommittedWrite } from "#workbench/app/slow-motion/index.ts";
+import type { Session } from "#workbench/app/store/index.ts";
+import { toldPartitionAt } from "#workbench/app/store/replay-cuts.ts";
+import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type EntryId, commitMs } from "#workbench/core/stream/replicated-log/index.ts";
+import { partitionLeaders } from "#workbench/core/stream/partitions/index.ts";
 import type { WriteTruth } from "../../truth/judge-write-steps.ts";
 import { STEP_MS } from "../simulated-cluster.ts";
 import { WARM_UP_MS } from "../views/trace.ts";

@@ -1,5 +1,5 @@
 /** Reads a run of real processes as a lecture. Its truth is the schedule, and the members' own word. */
-import { readRecording } from "../../../../src/workbench/core/stream/recording/index.ts";
+import { readRecording } from "#workbench/core/stream/recording/index.ts";
 import { type Line, endOf, messagesIn, startingAt } from "../../laws/stream.ts";
 import type { MemberState } from "../saved-run.ts";
 import type { Observations } from "../truth.ts";

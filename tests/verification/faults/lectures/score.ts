@@ -1,8 +1,8 @@
 /** Counts the mistakes that the viewers of one lecture would see. */
-import { writeReplayOf } from "../../../../src/workbench/app/slow-motion/writes.ts";
-import { sessionHistory } from "../../../../src/workbench/app/store/index.ts";
-import { groupBy, sumOf } from "../../../../src/viewer/core/base/index.ts";
-import type { WriteReplay } from "../../../../src/workbench/core/history/tell/election-replay/index.ts";
+import { writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { groupBy, sumOf } from "#viewer/core/base/index.ts";
+import type { WriteReplay } from "#workbench/core/history/tell/election-replay/index.ts";
 import { contradictionsAt } from "../../laws/contradictions.ts";
 import { pageViewOf } from "../../laws/page-view.ts";
 import { endOf } from "../../laws/stream.ts";

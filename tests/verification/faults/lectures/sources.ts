@@ -1,11 +1,8 @@
 /** The sources of a simulated lecture, and what each of its viewers gets from them. */
-import type { NodeId, RaftNode } from "../../../../src/classroom/core/raft/index.ts";
-import {
-  ClusterReporter,
-  type FactListener,
-} from "../../../../src/classroom/core/simulation/index.ts";
-import { entryOf } from "../../../../src/viewer/core/base/index.ts";
-import type { Message } from "../../../../src/viewer/core/protocol/index.ts";
+import type { NodeId, RaftNode } from "#classroom/core/raft/index.ts";
+import { ClusterReporter, type FactListener } from "#classroom/core/simulation/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { merged } from "../../laws/merge.ts";
 import { type Line, type Stream, startingAt } from "../../laws/stream.ts";
 import { MEMBERS } from "../director.ts";

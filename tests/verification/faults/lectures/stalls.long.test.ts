@@ -1,9 +1,9 @@
 /** A viewer's tab is suspended, and then reads all that has waited at once, without timestamps. */
 import { expect, it } from "vitest";
-import { situationInView } from "../../../../src/workbench/app/store/index.ts";
-import { SourceClock } from "../../../../src/workbench/app/store/source-clock.ts";
-import { DELAY_TICK_MS, OwnDelay, instant } from "../../../../src/viewer/core/base/index.ts";
-import { boundOf } from "../../../../src/workbench/core/history/detect/incidents/index.ts";
+import { situationInView } from "#workbench/app/store/index.ts";
+import { SourceClock } from "#workbench/app/store/source-clock.ts";
+import { DELAY_TICK_MS, OwnDelay, instant } from "#viewer/core/base/index.ts";
+import { boundOf } from "#workbench/core/history/detect/incidents/index.ts";
 import type { Stream } from "../../laws/stream.ts";
 import { type Claim, claimText, claimsOfIncident, isSpell } from "./claims.ts";
 import { type Hearing, judgeClaim } from "./judge-claims.ts";

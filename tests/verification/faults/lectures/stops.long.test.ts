@@ -1,8 +1,8 @@
 /** Holds the stops at which a projector's picture waits against the truth of simulated lectures. */
 import { expect, test } from "vitest";
-import { type Stop, StopFinder } from "../../../../src/workbench/app/clicker/stops.ts";
-import { instant } from "../../../../src/viewer/core/base/index.ts";
-import { LATE_REPORT_MS } from "../../../../src/viewer/core/protocol/index.ts";
+import { type Stop, StopFinder } from "#workbench/app/clicker/stops.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import { WARM_UP_MS } from "../views/trace.ts";
 import { type Lecture, drawLecture, drawPlainLecture } from "./lecture.ts";
 import { play } from "./play.ts";

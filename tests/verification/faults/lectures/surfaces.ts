@@ -1,15 +1,12 @@
 /** Shows a stream to the page and to `history`, and reads what each of their surfaces says. */
-import { replayOf } from "../../../../src/workbench/app/slow-motion/index.ts";
-import { sessionHistory } from "../../../../src/workbench/app/store/index.ts";
-import type { SourceClock } from "../../../../src/workbench/app/store/source-clock.ts";
-import { entryOf, instant } from "../../../../src/viewer/core/base/index.ts";
-import type { Election, Episode } from "../../../../src/workbench/core/history/explain/index.ts";
-import {
-  type Incident,
-  isProblem,
-} from "../../../../src/workbench/core/history/detect/incidents/index.ts";
-import type { ElectionReplay } from "../../../../src/workbench/core/history/tell/election-replay/index.ts";
-import { DEFAULT_CAPACITY } from "../../../../src/viewer/core/event-log/index.ts";
+import { replayOf } from "#workbench/app/slow-motion/index.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import type { SourceClock } from "#workbench/app/store/source-clock.ts";
+import { entryOf, instant } from "#viewer/core/base/index.ts";
+import type { Election, Episode } from "#workbench/core/history/explain/index.ts";
+import { type Incident, isProblem } from "#workbench/core/history/detect/incidents/index.ts";
+import type { ElectionReplay } from "#workbench/core/history/tell/election-replay/index.ts";
+import { DEFAULT_CAPACITY } from "#viewer/core/event-log/index.ts";
 import { fakePage } from "../../../support/app/fake-session.ts";
 import { type Stream, wireOf } from "../../laws/stream.ts";
 import { type Claim, claimsOfFinding, claimsOfIncident } from "./claims.ts";

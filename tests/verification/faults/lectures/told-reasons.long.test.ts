@@ -1,6 +1,6 @@
 /** The judges of writes, refusals and restarts find claims to check, and reject them when falsified. */
 import { expect, it } from "vitest";
-import { sessionHistory } from "../../../../src/workbench/app/store/index.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
 import { refusalFaults, restartFaults } from "./judge-reasons.ts";
 import { type WriteClaim, isWriteAsTold, writeClaims } from "./judge-writes.ts";
 import { type Lecture, drawLecture } from "./lecture.ts";

@@ -4,7 +4,7 @@ import {
   type World,
   inMilliseconds,
   isCut,
-} from "../../../../src/classroom/core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import {
   type LogEntry,
   type NodeChange,
@@ -12,7 +12,7 @@ import {
   entriesBetween,
   lastIndex,
   lastTerm,
-} from "../../../../src/classroom/core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import { nameOf } from "../simulated-cluster.ts";
 import { WARM_UP_MS } from "../views/trace.ts";
 

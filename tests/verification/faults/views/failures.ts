@@ -1,6 +1,6 @@
 /** Tells of the wrong answers of a run, and saves the streams that show them. */
 import { join } from "node:path";
-import { entryOf } from "../../../../src/viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import { habitsText } from "./habits.ts";
 import type { Judged } from "./score.ts";
 import { saveStream } from "./view-run.ts";

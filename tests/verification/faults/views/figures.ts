@@ -1,5 +1,5 @@
 /** The limits, aims and committed score of the check of daemons' own views. */
-import { sumOf } from "../../../../src/viewer/core/base/index.ts";
+import { sumOf } from "#viewer/core/base/index.ts";
 import { type Figure, NONE, atMost } from "../../limits.ts";
 import type { Total } from "../score-file.ts";
 import { VIEW_LAWS } from "./laws.ts";

@@ -1,5 +1,5 @@
 /** Asks `history` about each lost leader of a run, as exporters without terms would report it. */
-import type { Report } from "../../../../src/diagnosis/core/answer/index.ts";
+import type { Report } from "#diagnosis/core/answer/index.ts";
 import { verdictAt, verdictsOf } from "../../../support/verdicts.ts";
 import { type Stream, entriesOf, startingAt } from "../../laws/stream.ts";
 import {

@@ -2,7 +2,7 @@
 import { randomInt } from "node:crypto";
 import { basename, join } from "node:path";
 import { parseArgs } from "node:util";
-import { memoizeWeak } from "../../../../src/viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import { visibleNamesIn } from "../../../support/server/visible-names.ts";
 import { breaksLimit, printFigures } from "../../limits.ts";
 import { settleScore } from "../score-file.ts";

@@ -1,5 +1,5 @@
 /** Asks `status` and `history` about one watch, and marks their answers. */
-import type { Report } from "../../../../src/diagnosis/core/answer/index.ts";
+import type { Report } from "#diagnosis/core/answer/index.ts";
 import { verdictsOf } from "../../../support/verdicts.ts";
 import { entriesOf } from "../../laws/stream.ts";
 import { type Mark, claimsIn, markClaims } from "./marks.ts";

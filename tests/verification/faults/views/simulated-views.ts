@@ -1,5 +1,5 @@
 /** A simulated run of own views, with its truth taken from the simulator and not from any stream. */
-import type { Host } from "../../../../src/classroom/core/simulation/index.ts";
+import type { Host } from "#classroom/core/simulation/index.ts";
 import { EPOCH, nameOf } from "../simulated-cluster.ts";
 import { type Habits, drawHabits } from "./habits.ts";
 import { ownViewOf } from "./own-view.ts";

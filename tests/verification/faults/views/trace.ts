@@ -1,10 +1,6 @@
 /** Puts the simulator through one fault after another, and keeps all that any exporter could tell. */
-import type { RaftMessage } from "../../../../src/classroom/core/raft/index.ts";
-import {
-  type FactListener,
-  type Host,
-  inMilliseconds,
-} from "../../../../src/classroom/core/simulation/index.ts";
+import type { RaftMessage } from "#classroom/core/raft/index.ts";
+import { type FactListener, type Host, inMilliseconds } from "#classroom/core/simulation/index.ts";
 import { type Pick, picker } from "../../truth/faults.ts";
 import { type Conditions, Director } from "../director.ts";
 import { type Schedule, deckOf } from "../schedule.ts";

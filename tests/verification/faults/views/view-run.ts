@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { requireValue } from "../../../../src/viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { readExporter } from "../../laws/runs.ts";
 import { type Stream, recordingText } from "../../laws/stream.ts";
 import type { Habits } from "./habits.ts";

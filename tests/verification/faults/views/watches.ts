@@ -1,5 +1,5 @@
 /** The ways in which a run is watched: through each host and through all, from the start and late. */
-import { LISTEN_S } from "../../../../server/diagnosis/answer/doubts.ts";
+import { LISTEN_S } from "#server/diagnosis/answer/doubts.ts";
 import { merged } from "../../laws/merge.ts";
 import type { Line, Stream } from "../../laws/stream.ts";
 import { type HostRecord, type Span, recordOf } from "./host-record.ts";

@@ -1,13 +1,8 @@
 /** Reads the cluster's alarms from a member's status. `alarm list` would need a majority. */
 import * as v from "valibot";
-import { displayText, parseJson } from "../../../../../src/viewer/core/base/index.ts";
+import { displayText, parseJson } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../../shared/clock.ts";
-import {
-  TEXT,
-  objectWith,
-  validItems,
-  validate,
-} from "../../../../../src/viewer/core/base/schemas.ts";
+import { TEXT, objectWith, validItems, validate } from "#viewer/core/base/schemas.ts";
 import type { Symptom } from "../../cluster-facts.ts";
 import type { EtcdClient } from "../etcd-client.ts";
 import { type MemberReport, memberName } from "../member-report.ts";

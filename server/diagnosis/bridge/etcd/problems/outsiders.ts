@@ -2,10 +2,10 @@
  * Keeps polling addresses at which no listed member answers: those that the user gave, and those of
  * dropped members. Another cluster there may be the other side of a split brain.
  */
-import { displayText } from "../../../../../src/viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../../shared/clock.ts";
 import type { TlsKeys } from "../../client/http-client.ts";
-import { definedFields } from "../../../../../src/viewer/core/base/schemas.ts";
+import { definedFields } from "#viewer/core/base/schemas.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../../cluster-facts.ts";
 import { type EtcdClient, createEtcdClient } from "../etcd-client.ts";
 import { type MemberListResponse, readMembers } from "../etcd-responses.ts";

@@ -5,8 +5,8 @@
 import { type ClientRequest, request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import { type PeerCertificate, TLSSocket, checkServerIdentity } from "node:tls";
-import { displayText } from "../../../../../src/viewer/core/base/index.ts";
-import { validate } from "../../../../../src/viewer/core/base/schemas.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { validate } from "#viewer/core/base/schemas.ts";
 import { HEX_ID } from "../etcd-responses.ts";
 
 export interface ShownCertificate {

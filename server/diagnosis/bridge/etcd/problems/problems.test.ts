@@ -2,7 +2,7 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { NOW, member } from "../../../../../tests/support/bridge/etcd-member-report-fixture.ts";
+import { NOW, member } from "#tests/support/bridge/etcd-member-report-fixture.ts";
 import {
   type FakeMember,
   MEMBER_LIST,
@@ -11,8 +11,8 @@ import {
   fakeStatus,
   fakeVars,
   joinFakes,
-} from "../../../../../tests/support/bridge/fake-etcd.ts";
-import { createManualClock } from "../../../../../tests/support/server/manual-clock.ts";
+} from "#tests/support/bridge/fake-etcd.ts";
+import { createManualClock } from "#tests/support/server/manual-clock.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../../cluster-facts.ts";
 import { areMetricsDue } from "../metrics-reader.ts";
 import { openEtcd } from "../open-etcd.ts";

@@ -1,7 +1,7 @@
 /**
  * Checks whether a member that the others have lost has a wrong cluster id or a bad certificate.
  */
-import { displayText } from "../../../../../src/viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import type { ProcessClock } from "../../../../shared/clock.ts";
 import type { RequestFailureKind } from "../../client/failure.ts";
 import type { Symptom } from "../../cluster-facts.ts";

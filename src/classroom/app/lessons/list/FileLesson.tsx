@@ -5,9 +5,9 @@ import {
   showAddress,
   withParameters,
   withSavedPlace,
-} from "../../../../workbench/app/browser/index.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { useActions } from "../../../../workbench/app/ui/page/index.ts";
+} from "#workbench/app/browser/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
 import { titleOfRun } from "../lesson-plans.ts";
 import { lessonListText } from "../lessons.text.ts";
 

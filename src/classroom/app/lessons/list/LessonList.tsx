@@ -1,12 +1,12 @@
 /** A full-window dialog that lists all lessons and the user's progress in them. */
 import { useState } from "react";
-import { LESSONS, type Lesson } from "../../../core/lessons/index.ts";
-import { Dialog } from "../../../../workbench/app/ui/Dialog.tsx";
-import { Button, ChoiceButton, Logo } from "../../../../workbench/app/ui/controls/index.ts";
-import { pageText } from "../../../../workbench/app/ui/page.text.ts";
-import { useActions } from "../../../../workbench/app/ui/page/index.ts";
-import { SampleButtons } from "../../../../workbench/app/slow-motion/index.ts";
-import type { LessonPlace } from "../../../../workbench/app/store/index.ts";
+import { LESSONS, type Lesson } from "#classroom/core/lessons/index.ts";
+import { Dialog } from "#workbench/app/ui/Dialog.tsx";
+import { Button, ChoiceButton, Logo } from "#workbench/app/ui/controls/index.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
+import { SampleButtons } from "#workbench/app/slow-motion/index.ts";
+import type { LessonPlace } from "#workbench/app/store/index.ts";
 import { ExerciseList } from "../../exercises/index.ts";
 import { lessonListText, lessonSheetText, lessonText } from "../lessons.text.ts";
 import { INTRODUCTION, lessonNumber, sheetPlaceOf } from "../lesson-plans.ts";

@@ -1,8 +1,8 @@
 /** A small picture for each lesson, 80 units wide and 56 high. */
 import type { ReactNode } from "react";
-import type { NodeStatus } from "../../../../viewer/core/cluster/index.ts";
-import { ServerShape } from "../../../../workbench/app/ui/log-grid/index.ts";
-import { termClass } from "../../../../workbench/app/ui/term-class.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
+import { ServerShape } from "#workbench/app/ui/log-grid/index.ts";
+import { termClass } from "#workbench/app/ui/term-class.ts";
 
 /** The picture for each lesson id. A lesson that is missing here gets an empty space. */
 const SIGNS: Readonly<Record<string, ReactNode>> = {

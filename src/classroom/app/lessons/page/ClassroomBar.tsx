@@ -1,11 +1,11 @@
 /** The top bar of lessons and the playground, with the controls for moving between steps. */
 import type { ReactNode } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
-import { updateAddress } from "../../../../workbench/app/browser/index.ts";
-import { StopButton } from "../../../../workbench/app/capture/RecordButton.tsx";
-import { headerText } from "../../../../workbench/app/header/header.text.ts";
-import { projectorItem, themeGroup } from "../../../../workbench/app/header/look-items.ts";
-import { MenuButton } from "../../../../workbench/app/ui/MenuButton.tsx";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { updateAddress } from "#workbench/app/browser/index.ts";
+import { StopButton } from "#workbench/app/capture/RecordButton.tsx";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { projectorItem, themeGroup } from "#workbench/app/header/look-items.ts";
+import { MenuButton } from "#workbench/app/ui/MenuButton.tsx";
 import {
   Button,
   Icon,
@@ -13,10 +13,10 @@ import {
   Logo,
   Select,
   StepDots,
-} from "../../../../workbench/app/ui/controls/index.ts";
-import { pageText } from "../../../../workbench/app/ui/page.text.ts";
-import { useActions, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
-import type { LessonPlace } from "../../../../workbench/app/store/index.ts";
+} from "#workbench/app/ui/controls/index.ts";
+import { pageText } from "#workbench/app/ui/page.text.ts";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
+import type { LessonPlace } from "#workbench/app/store/index.ts";
 import { lessonListText, lessonSheetText, lessonText } from "../lessons.text.ts";
 import {
   type StepInLesson,

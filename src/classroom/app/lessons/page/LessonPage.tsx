@@ -1,11 +1,11 @@
 /** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
 import { type TouchEvent, useRef, useState } from "react";
-import { readAddress } from "../../../../workbench/app/browser/index.ts";
-import { LESSON_KEYS } from "../../../../workbench/app/keys/keys.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { useAppStore, useStepKeys } from "../../../../workbench/app/ui/page/index.ts";
-import { useMediaQuery } from "../../../../workbench/app/ui/use-media-query.ts";
-import type { LessonPlace } from "../../../../workbench/app/store/index.ts";
+import { readAddress } from "#workbench/app/browser/index.ts";
+import { LESSON_KEYS } from "#workbench/app/keys/keys.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { useAppStore, useStepKeys } from "#workbench/app/ui/page/index.ts";
+import { useMediaQuery } from "#workbench/app/ui/use-media-query.ts";
+import type { LessonPlace } from "#workbench/app/store/index.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { lessonText } from "../lessons.text.ts";
 import { Introduction } from "../Introduction.tsx";

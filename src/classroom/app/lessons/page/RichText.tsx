@@ -1,5 +1,5 @@
 /** A text of a lesson: names of servers in bold, terms in their colour. */
-import { termClass } from "../../../../workbench/app/ui/term-class.ts";
+import { termClass } from "#workbench/app/ui/term-class.ts";
 
 const MARKED = /(\*\*.+?\*\*|\bS[1-9]\b|\bterm \d+\b)/;
 

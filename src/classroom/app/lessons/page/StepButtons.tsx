@@ -1,8 +1,8 @@
 /** The buttons that a step has below its picture or, on a phone, below its words. */
-import { setHash } from "../../../../workbench/app/browser/index.ts";
-import { TransportIcon } from "../../../../workbench/app/timeline/transport/TransportIcon.tsx";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { usePage } from "../../../../workbench/app/ui/page/index.ts";
+import { setHash } from "#workbench/app/browser/index.ts";
+import { TransportIcon } from "#workbench/app/timeline/transport/TransportIcon.tsx";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { usePage } from "#workbench/app/ui/page/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
 import type { OpenStep } from "./use-step.ts";

@@ -1,5 +1,5 @@
 /** The picture of a step: the servers in a ring, their logs, or both, with a legend. */
-import type { LessonView } from "../../../core/lessons/index.ts";
+import type { LessonView } from "#classroom/core/lessons/index.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
 import { ClientLine, requestsAt } from "../picture/Clients.tsx";
 import { FigureParts } from "../picture/FigureParts.tsx";

@@ -1,9 +1,9 @@
 /** The text column of a step: its paragraphs so far, its question, and the navigation buttons. */
 import { useId, useLayoutEffect, useRef } from "react";
-import type { Question } from "../../../core/simulation/index.ts";
-import { readAddress } from "../../../../workbench/app/browser/index.ts";
-import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
+import type { Question } from "#classroom/core/simulation/index.ts";
+import { readAddress } from "#workbench/app/browser/index.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import { type StepInLesson, type StepScreen, figurePartOf, navigationOf } from "../lesson-plans.ts";
 import { useLessonProgress } from "../lesson-progress.ts";

@@ -1,6 +1,6 @@
 /** The classroom's projector view. It can be blanked, and it hides the pointer when idle. */
 import { useEffect, useState } from "react";
-import { toggleProjector, useProjectedScreen } from "../../../../workbench/app/ui/projector.ts";
+import { toggleProjector, useProjectedScreen } from "#workbench/app/ui/projector.ts";
 
 const POINTER_MS = 2_000;
 

@@ -3,11 +3,11 @@
  * to the next or previous step.
  */
 import { useEffect, useEffectEvent, useMemo, useState } from "react";
-import { type Instant, duration, since } from "../../../../viewer/core/base/index.ts";
-import { setHash, useIsSeen, readAddress } from "../../../../workbench/app/browser/index.ts";
-import type { LessonPlace, AppState } from "../../../../workbench/app/store/index.ts";
+import { type Instant, duration, since } from "#viewer/core/base/index.ts";
+import { setHash, useIsSeen, readAddress } from "#workbench/app/browser/index.ts";
+import type { LessonPlace, AppState } from "#workbench/app/store/index.ts";
 import { type SimulationState, controlsOf, simulationOf } from "../../simulation-view.ts";
-import { useActions, usePage, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { useActions, usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
 import {
   type StepInLesson,
   type StepScreen,

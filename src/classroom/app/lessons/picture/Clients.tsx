@@ -1,8 +1,8 @@
 /** The clients in a lesson's picture, with their requests and the answers. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import { askedText, toldText } from "../../../../viewer/core/clients/index.ts";
-import type { LessonRequest, PlannedStep } from "../../../core/lessons/index.ts";
-import { inMilliseconds } from "../../../core/simulation/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { askedText, toldText } from "#viewer/core/clients/index.ts";
+import type { LessonRequest, PlannedStep } from "#classroom/core/lessons/index.ts";
+import { inMilliseconds } from "#classroom/core/simulation/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 

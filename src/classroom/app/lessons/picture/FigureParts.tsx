@@ -2,14 +2,14 @@
  * Thumbnails for the parts of a figure in the Raft paper. Parts that the lesson hasn't reached are
  * empty.
  */
-import type { LessonEntry, LessonPlan } from "../../../core/lessons/index.ts";
+import type { LessonEntry, LessonPlan } from "#classroom/core/lessons/index.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";
 import { lessonText } from "../lessons.text.ts";
-import { useActions } from "../../../../workbench/app/ui/page/index.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
 import { figurePartOf } from "../lesson-plans.ts";
-import { termClass } from "../../../../workbench/app/ui/term-class.ts";
+import { termClass } from "#workbench/app/ui/term-class.ts";
 import { logRows, statusOfServer } from "../../picture/index.ts";
 
 export function FigureParts(props: {

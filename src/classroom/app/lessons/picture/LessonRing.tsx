@@ -1,6 +1,6 @@
 /** The ring of a lesson, with its messages and clients. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { LessonRequest } from "../../../core/lessons/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { LessonRequest } from "#classroom/core/lessons/index.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import {
   MessagePaths,

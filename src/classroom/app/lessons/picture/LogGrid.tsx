@@ -1,9 +1,9 @@
 /** The logs in a lesson, with the votes, values or indexes that the current step highlights. */
 import type { CSSProperties } from "react";
-import type { LessonEntry, PlannedStep } from "../../../core/lessons/index.ts";
+import type { LessonEntry, PlannedStep } from "#classroom/core/lessons/index.ts";
 import { SHOWN_KEY, type SimulatedNode, type SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
-import { termClass } from "../../../../workbench/app/ui/term-class.ts";
+import { termClass } from "#workbench/app/ui/term-class.ts";
 import {
   type AskedFrame,
   LogRows,

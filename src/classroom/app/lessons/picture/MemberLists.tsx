@@ -2,7 +2,7 @@
  * Shows which voters agree with each leader or candidate. During a joint change, the old and the
  * new voters are counted separately.
  */
-import type { NodeId } from "../../../core/raft/index.ts";
+import type { NodeId } from "#classroom/core/raft/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
 import { statusOfServer } from "../../picture/index.ts";

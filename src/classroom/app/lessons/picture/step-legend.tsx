@@ -1,5 +1,5 @@
 /** Chooses the legend of a lesson's step. */
-import type { PlannedStep } from "../../../core/lessons/index.ts";
+import type { PlannedStep } from "#classroom/core/lessons/index.ts";
 import {
   ENTRY_LEGEND,
   type LegendItem,

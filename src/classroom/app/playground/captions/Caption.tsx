@@ -1,9 +1,9 @@
 /** Shows the current caption: its text, which replaces the sentence, its question, and Next. */
-import { shortcutOf } from "../../../../viewer/app/input/key-table.ts";
-import { PLAYBACK_KEYS } from "../../../../workbench/app/keys/keys.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { passFocusOn } from "../../../../workbench/app/ui/pass-focus-on.ts";
-import { usePage, useReturnFocus, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
+import { PLAYBACK_KEYS } from "#workbench/app/keys/keys.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { passFocusOn } from "#workbench/app/ui/pass-focus-on.ts";
+import { usePage, useReturnFocus, useAppStore } from "#workbench/app/ui/page/index.ts";
 import { lessonText } from "../../lessons/lessons.text.ts";
 import { StepQuestion, placeInLecture } from "../../lessons/index.ts";
 import { isStudentsView, simulationOf } from "../../simulation-view.ts";

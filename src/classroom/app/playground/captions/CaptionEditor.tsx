@@ -1,11 +1,15 @@
 /** The editor of a caption and its question. What is typed goes into the run at once. */
 import { type ChangeEvent, type KeyboardEvent, useState } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
-import { CAPTION_LIMITS, type Microseconds, captionLine } from "../../../core/simulation/index.ts";
-import { addressOfRun } from "../../../../workbench/app/browser/links.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { usePage, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
-import type { AppStore } from "../../../../workbench/app/store/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import {
+  CAPTION_LIMITS,
+  type Microseconds,
+  captionLine,
+} from "#classroom/core/simulation/index.ts";
+import { addressOfRun } from "#workbench/app/browser/links.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
+import type { AppStore } from "#workbench/app/store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
 import { closeSide } from "../playground-state.ts";

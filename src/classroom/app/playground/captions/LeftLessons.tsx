@@ -1,7 +1,7 @@
 /** Offers the lessons that this tab has left: the last in a new playground, and all in a list. */
 import { useState } from "react";
-import { Button, IconButton } from "../../../../workbench/app/ui/controls/index.ts";
-import { useActions, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { Button, IconButton } from "#workbench/app/ui/controls/index.ts";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
 import { titleOfRun } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { endOfSetup } from "../open-playground.ts";

@@ -1,8 +1,8 @@
 /** A notice that appears whenever captions are removed from the run, with a button to undo that. */
 import { useStore } from "zustand";
-import { IconButton } from "../../../../workbench/app/ui/controls/index.ts";
-import { usePage } from "../../../../workbench/app/ui/page/index.ts";
-import { OneTimeButton } from "../../../../workbench/app/timeline/transport/Forks.tsx";
+import { IconButton } from "#workbench/app/ui/controls/index.ts";
+import { usePage } from "#workbench/app/ui/page/index.ts";
+import { OneTimeButton } from "#workbench/app/timeline/transport/Forks.tsx";
 import { LeftLessonOffer } from "./LeftLessons.tsx";
 import { UnfinishedQuestion } from "./UnfinishedQuestion.tsx";
 import { captionLossOf, dismissLoss } from "./caption-loss.ts";

@@ -1,8 +1,8 @@
 /** Says that a question is unfinished, with a button that opens it in the editor. */
 import { type ReactNode, useState } from "react";
-import { Button, IconButton } from "../../../../workbench/app/ui/controls/index.ts";
-import { usePage } from "../../../../workbench/app/ui/page/index.ts";
-import type { Microseconds } from "../../../core/simulation/index.ts";
+import { Button, IconButton } from "#workbench/app/ui/controls/index.ts";
+import { usePage } from "#workbench/app/ui/page/index.ts";
+import type { Microseconds } from "#classroom/core/simulation/index.ts";
 import { usePlayground } from "../playground-state.ts";
 import { captionControls } from "./caption-controls.ts";
 import { captionText as text } from "../../captions.text.ts";

@@ -2,12 +2,12 @@
  * The commands for a run with captions: next, back, choose and edit. In a lecture, next and back
  * continue to the neighbouring items.
  */
-import { duration, since } from "../../../../viewer/core/base/index.ts";
-import { type Microseconds, decodeRun } from "../../../core/simulation/index.ts";
-import { readAddress } from "../../../../workbench/app/browser/index.ts";
-import type { AppState } from "../../../../workbench/app/store/index.ts";
-import type { PageContextValue } from "../../../../workbench/app/ui/page/index.ts";
-import { addMarker } from "../../../../workbench/app/timeline/transport/time-controls.ts";
+import { duration, since } from "#viewer/core/base/index.ts";
+import { type Microseconds, decodeRun } from "#classroom/core/simulation/index.ts";
+import { readAddress } from "#workbench/app/browser/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
+import type { PageContextValue } from "#workbench/app/ui/page/index.ts";
+import { addMarker } from "#workbench/app/timeline/transport/time-controls.ts";
 import { finishedStep, placeInLecture } from "../../lessons/index.ts";
 import { isStudentsView, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf, simulatedTimeOf } from "../../simulation/index.ts";

@@ -1,12 +1,12 @@
 /** What is typed into the caption editor, and the caption that it stands for. */
-import { type Result, fail, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import {
   CAPTION_LIMITS,
   type Caption,
   type Microseconds,
   type Question,
   captionLine,
-} from "../../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { captionText } from "../../captions.text.ts";
 
 /** A draft has a field for every possible answer; `answer` is -1 while none is marked. */

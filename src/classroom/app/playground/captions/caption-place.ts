@@ -1,7 +1,7 @@
 /** Notes the caption in view, its verdict and the choices, so that a reload or Back returns to them. */
 import * as v from "valibot";
-import { readNote, writeNote } from "../../../../workbench/app/browser/index.ts";
-import type { AppStore } from "../../../../workbench/app/store/index.ts";
+import { readNote, writeNote } from "#workbench/app/browser/index.ts";
+import type { AppStore } from "#workbench/app/store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
 import { markAnswered, restoreChoices, stopOf, useCaptionState } from "./caption-state.ts";

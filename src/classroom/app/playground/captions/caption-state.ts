@@ -1,9 +1,9 @@
 /** The caption that is being edited, the user's answers, and the caption in view. */
 import { create } from "zustand";
-import type { Caption, Microseconds } from "../../../core/simulation/index.ts";
-import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
-import { isProjected } from "../../../../workbench/app/ui/projector.ts";
-import type { AppState } from "../../../../workbench/app/store/index.ts";
+import type { Caption, Microseconds } from "#classroom/core/simulation/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
+import { isProjected } from "#workbench/app/ui/projector.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
 import { isStudentsView, simulationOf } from "../../simulation-view.ts";
 import { simulatedTimeOf } from "../../simulation/index.ts";
 import { usePlayground } from "../playground-state.ts";

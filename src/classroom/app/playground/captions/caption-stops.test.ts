@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { encodeRun, setupOf } from "../../../core/simulation/index.ts";
+import { encodeRun, setupOf } from "#classroom/core/simulation/index.ts";
 import type { RunScript } from "../../simulation-view.ts";
 import {
   type Answered,

@@ -4,7 +4,7 @@ import {
   type Microseconds,
   decodeRun,
   encodeRun,
-} from "../../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import type { RunScript } from "../../simulation-view.ts";
 
 /** Identifies the question whose answer is shown. The user's next action hides the answer. */

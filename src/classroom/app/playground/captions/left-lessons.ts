@@ -1,10 +1,10 @@
 /** The teacher's lessons that this tab has left for something else, so that they can be reopened. */
 import * as v from "valibot";
 import { useStore } from "zustand";
-import { createStoredValue } from "../../../../workbench/app/browser/index.ts";
-import type { AppState, AppStore } from "../../../../workbench/app/store/index.ts";
-import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
-import { decodeRun } from "../../../core/simulation/index.ts";
+import { createStoredValue } from "#workbench/app/browser/index.ts";
+import type { AppState, AppStore } from "#workbench/app/store/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
+import { decodeRun } from "#classroom/core/simulation/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { firstUnfinished } from "../../class-share/index.ts";
 

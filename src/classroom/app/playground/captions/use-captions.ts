@@ -3,14 +3,14 @@
  * timeline, and pauses at them during a replay.
  */
 import { useEffect } from "react";
-import { readAddress } from "../../../../workbench/app/browser/index.ts";
-import { LESSON_KEYS } from "../../../../workbench/app/keys/keys.ts";
-import { setLectureRun } from "../../../../workbench/app/browser/links.ts";
-import { usePage, useAppStore, useStepKeys } from "../../../../workbench/app/ui/page/index.ts";
-import type { AppState, AppStore, LessonPlace } from "../../../../workbench/app/store/index.ts";
+import { readAddress } from "#workbench/app/browser/index.ts";
+import { LESSON_KEYS } from "#workbench/app/keys/keys.ts";
+import { setLectureRun } from "#workbench/app/browser/links.ts";
+import { usePage, useAppStore, useStepKeys } from "#workbench/app/ui/page/index.ts";
+import type { AppState, AppStore, LessonPlace } from "#workbench/app/store/index.ts";
 import { type ProjectorView, finishedStep } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
-import { createServedEnvironment } from "../../../../workbench/app/sources/index.ts";
+import { createServedEnvironment } from "#workbench/app/sources/index.ts";
 import { instantOf, runAddress } from "../../simulation/index.ts";
 import { type SideColumn, playground, usePlayground, closeSide } from "../playground-state.ts";
 import { captionControls, showAnswer } from "./caption-controls.ts";

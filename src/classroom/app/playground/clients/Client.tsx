@@ -1,7 +1,7 @@
 /** Draws the client beside the server that it asked, until shortly after it gets the answer. */
-import type { AppState } from "../../../../workbench/app/store/index.ts";
-import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
-import { inMilliseconds } from "../../../core/simulation/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
+import { inMilliseconds } from "#classroom/core/simulation/index.ts";
 import { type RingLayout, RingClients } from "../../picture/index.ts";
 import { type SimulationState, simulationOf } from "../../simulation-view.ts";
 

@@ -1,10 +1,10 @@
 /** The table of the client's requests: below the logs, or folded away under More. */
-import { canRetry } from "../../../../viewer/core/clients/index.ts";
-import { watchWrite } from "../../../../workbench/app/slow-motion/index.ts";
-import { RequestTable } from "../../../../workbench/app/ui/actions/index.ts";
-import { requestTableText } from "../../../../workbench/app/ui/actions/actions.text.ts";
-import { usePage } from "../../../../workbench/app/ui/page/index.ts";
-import type { HostRequest } from "../../../core/simulation/index.ts";
+import { canRetry } from "#viewer/core/clients/index.ts";
+import { watchWrite } from "#workbench/app/slow-motion/index.ts";
+import { RequestTable } from "#workbench/app/ui/actions/index.ts";
+import { requestTableText } from "#workbench/app/ui/actions/actions.text.ts";
+import { usePage } from "#workbench/app/ui/page/index.ts";
+import type { HostRequest } from "#classroom/core/simulation/index.ts";
 import { uuidOf } from "../../simulation/index.ts";
 import { simulatedName } from "../use-simulation.ts";
 import { useStateBy } from "../playground-state.ts";

@@ -1,6 +1,6 @@
 /** Sends the client's reads and retries to the server that they are aimed at. */
-import type { RetryAction } from "../../../../viewer/core/protocol/index.ts";
-import type { AppState } from "../../../../workbench/app/store/index.ts";
+import type { RetryAction } from "#viewer/core/protocol/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
 import { SHOWN_KEY, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { newestLeader, targetOf } from "../targets.ts";
 

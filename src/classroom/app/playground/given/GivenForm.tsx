@@ -1,15 +1,15 @@
 /** The form that starts a cluster from a table of logs. */
 import { type SubmitEvent, useId } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
-import { briskCluster } from "../../../core/exercises/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { briskCluster } from "#classroom/core/exercises/index.ts";
 import {
   type TimedAction,
   encodeRun,
   readLogTable,
   writeLogTable,
-} from "../../../core/simulation/index.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { useActions } from "../../../../workbench/app/ui/page/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
 import { closeSide, setTypedLogs, usePlayground, useStateBy } from "../playground-state.ts";
 import { namedLogsOf } from "./given-answers.ts";
 import { givenText as text } from "./given.text.ts";

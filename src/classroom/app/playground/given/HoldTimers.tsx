@@ -1,5 +1,5 @@
 /** The dock's checkbox that holds the election timers. */
-import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { givenText as text } from "./given.text.ts";
 

@@ -1,6 +1,6 @@
 /** The sentences that answer the questions about given logs. */
 import { expect, test } from "vitest";
-import { type NamedLogs, candidaciesOf } from "../../../core/simulation/index.ts";
+import { type NamedLogs, candidaciesOf } from "#classroom/core/simulation/index.ts";
 import { answerWords, fateWords, majorityWarning, refusalWords } from "./given-answers.ts";
 
 function tableOf(text: string): NamedLogs {

@@ -1,7 +1,7 @@
 /**
  * Words the answers about logs that the user has typed in: who can win, and which entries are safe.
  */
-import { listOf, plural } from "../../../../viewer/core/base/index.ts";
+import { listOf, plural } from "#viewer/core/base/index.ts";
 import {
   type CandidacyOutcome,
   type EntryFate,
@@ -11,7 +11,7 @@ import {
   highestTermIn,
   isOnMajority,
   nameInSentence,
-} from "../../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { type SimulationState, reaches } from "../../simulation-view.ts";
 import type { Words } from "../sentence/sentences.ts";
 

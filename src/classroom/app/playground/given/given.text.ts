@@ -1,6 +1,6 @@
 /** The words for given logs and held election timers. */
-import { countOf, listOf } from "../../../../viewer/core/base/index.ts";
-import { GIVEN_LIMITS, MAX_VOTERS, nameInSentence } from "../../../core/simulation/index.ts";
+import { countOf, listOf } from "#viewer/core/base/index.ts";
+import { GIVEN_LIMITS, MAX_VOTERS, nameInSentence } from "#classroom/core/simulation/index.ts";
 
 export const givenText = {
   open: "Given logs…",

@@ -1,7 +1,7 @@
 /** Switches off a rule of Raft, and searches for a run that violates a property because of it. */
 import { create } from "zustand";
-import { FAULTS, type Fault, type FaultId } from "../../../core/raft/index.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
+import { FAULTS, type Fault, type FaultId } from "#classroom/core/raft/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
 import { brokenRulesText as text, propertyName } from "../../broken-rules.text.ts";
 import type { HuntProgress, HuntResult, SimulationControls } from "../../simulation-view.ts";
 import { reveal } from "./Choices.tsx";

@@ -1,8 +1,8 @@
 /** The buttons of a group under More: each acts at once, or opens a form below them. */
 import { type ReactNode, type SubmitEvent, useState } from "react";
-import type { Result } from "../../../../viewer/core/base/index.ts";
-import type { Action } from "../../../core/simulation/index.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
+import type { Result } from "#viewer/core/base/index.ts";
+import type { Action } from "#classroom/core/simulation/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import type { SimulationControls } from "../../simulation-view.ts";
 import { type SideColumn, openSide } from "../playground-state.ts";

@@ -1,15 +1,15 @@
 /** A message in flight: its fields, and buttons to drop or delay it. */
 import { useEffect, useRef, useState } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
-import { since } from "../../../../viewer/core/base/index.ts";
-import { inMilliseconds } from "../../../core/simulation/index.ts";
-import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
-import { Button, IconButton, Select } from "../../../../workbench/app/ui/controls/index.ts";
-import { formatInstant, usePage } from "../../../../workbench/app/ui/page/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { since } from "#viewer/core/base/index.ts";
+import { inMilliseconds } from "#classroom/core/simulation/index.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
+import { Button, IconButton, Select } from "#workbench/app/ui/controls/index.ts";
+import { formatInstant, usePage } from "#workbench/app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import type { SimulatedMessage } from "../../simulation-view.ts";
 import { messageText as text } from "../../simulation.text.ts";
-import { rpcOf } from "../../../core/figure-2/index.ts";
+import { rpcOf } from "#classroom/core/figure-2/index.ts";
 import { messageFields, messageTitle, uuidOf } from "../../simulation/index.ts";
 import { closeSide, playground, usePlayground } from "../playground-state.ts";
 import { inspectMessage } from "../scene/inspect-message.ts";

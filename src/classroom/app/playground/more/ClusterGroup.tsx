@@ -6,9 +6,9 @@ import {
   PACE_NAMES,
   checkSetup,
   setupOf,
-} from "../../../core/simulation/index.ts";
-import { Select } from "../../../../workbench/app/ui/controls/index.ts";
-import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { Select } from "#workbench/app/ui/controls/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { clusterText as text, runText } from "../../simulation.text.ts";
 import { TimeoutForm } from "./TimeoutForm.tsx";

@@ -1,9 +1,9 @@
 /** Plays a run that violates a property step by step, and says what is violated. */
 import { useEffect, useRef } from "react";
-import { duration, instant } from "../../../../viewer/core/base/index.ts";
-import { encodeRun } from "../../../core/simulation/index.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { useAppStore, usePage } from "../../../../workbench/app/ui/page/index.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import { encodeRun } from "#classroom/core/simulation/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { useAppStore, usePage } from "#workbench/app/ui/page/index.ts";
 import { PROPERTY_TEXT, brokenRulesText as text } from "../../broken-rules.text.ts";
 import type { HuntResult, SimulationControls } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";

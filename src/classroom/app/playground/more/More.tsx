@@ -1,6 +1,6 @@
 /** Everything that can be done to a simulation beyond the dock, one group at a time. */
 import { useState } from "react";
-import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
 import { type IsOffered, useIsOffered } from "../../exercises/index.ts";
 import { moreText as text } from "../../simulation.text.ts";
 import { targetOf } from "../targets.ts";

@@ -2,12 +2,12 @@
  * The network's controls under More: loss, latency, partitions, links and the messages in flight.
  */
 import { type SubmitEvent, useId, useState } from "react";
-import { since } from "../../../../viewer/core/base/index.ts";
-import { inMilliseconds } from "../../../core/simulation/index.ts";
-import { Button, Select } from "../../../../workbench/app/ui/controls/index.ts";
+import { since } from "#viewer/core/base/index.ts";
+import { inMilliseconds } from "#classroom/core/simulation/index.ts";
+import { Button, Select } from "#workbench/app/ui/controls/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { messageText, networkText as text } from "../../simulation.text.ts";
-import { rpcName } from "../../../core/figure-2/index.ts";
+import { rpcName } from "#classroom/core/figure-2/index.ts";
 import { areApart, isWayCut, toggleOf } from "../scene/links.ts";
 import { splitGroups } from "../split-groups.ts";
 import { type OpenSimulation, existingNodes, simulatedName } from "../use-simulation.ts";

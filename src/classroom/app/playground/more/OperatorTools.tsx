@@ -3,17 +3,17 @@
  * playground, and a context menu for nodes.
  */
 import { useEffect, useState } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
-import { LESSON_KEYS } from "../../../../workbench/app/keys/keys.ts";
-import type { Point } from "../../../../viewer/core/base/index.ts";
-import { forgetOperatorView } from "../../../../workbench/app/browser/index.ts";
-import { listenToNodeMenu } from "../../../../workbench/app/graph/node-menu-gestures.ts";
-import { OverflowButton } from "../../../../workbench/app/ui/OverflowButton.tsx";
-import { takeFocus } from "../../../../workbench/app/ui/take-focus.ts";
-import { MenuList } from "../../../../workbench/app/ui/MenuList.tsx";
-import { usePage, useAppStore, useStepKeys } from "../../../../workbench/app/ui/page/index.ts";
-import type { Actions } from "../../../../workbench/app/store/index.ts";
-import type { StageControls } from "../../../../viewer/app/graph/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { LESSON_KEYS } from "#workbench/app/keys/keys.ts";
+import type { Point } from "#viewer/core/base/index.ts";
+import { forgetOperatorView } from "#workbench/app/browser/index.ts";
+import { listenToNodeMenu } from "#workbench/app/graph/node-menu-gestures.ts";
+import { OverflowButton } from "#workbench/app/ui/OverflowButton.tsx";
+import { takeFocus } from "#workbench/app/ui/take-focus.ts";
+import { MenuList } from "#workbench/app/ui/MenuList.tsx";
+import { usePage, useAppStore, useStepKeys } from "#workbench/app/ui/page/index.ts";
+import type { Actions } from "#workbench/app/store/index.ts";
+import type { StageControls } from "#viewer/app/graph/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { LectureRun, finishedStep, placeInLecture } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";

@@ -1,10 +1,10 @@
 /** The run as a whole: replay, the runs that it replaced, its hash, and the operator's view. */
 import { useEffect, useState } from "react";
-import { type Run, decodeRun, encodeRun } from "../../../core/simulation/index.ts";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { CopyButton } from "../../../../workbench/app/ui/CopyButton.tsx";
-import { useActions, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
-import type { JobEvent } from "../../../../workbench/app/store/index.ts";
+import { type Run, decodeRun, encodeRun } from "#classroom/core/simulation/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { CopyButton } from "#workbench/app/ui/CopyButton.tsx";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
+import type { JobEvent } from "#workbench/app/store/index.ts";
 import type { RunHash, SimulationControls } from "../../simulation-view.ts";
 import { runText as text } from "../../simulation.text.ts";
 import { LeftLessonList } from "../captions/LeftLessons.tsx";

@@ -1,8 +1,8 @@
 /** What can be done to the chosen server, beyond the actions of the dock. */
-import { type Action, checkAction } from "../../../core/simulation/index.ts";
-import { actionText } from "../../../../workbench/app/ui/actions/index.ts";
-import { Select } from "../../../../workbench/app/ui/controls/index.ts";
-import { useActions } from "../../../../workbench/app/ui/page/index.ts";
+import { type Action, checkAction } from "#classroom/core/simulation/index.ts";
+import { actionText } from "#workbench/app/ui/actions/index.ts";
+import { Select } from "#workbench/app/ui/controls/index.ts";
+import { useActions } from "#workbench/app/ui/page/index.ts";
 import type { SimulatedNode } from "../../simulation-view.ts";
 import { serverText as text } from "../../simulation.text.ts";
 import type { OpenSimulation } from "../use-simulation.ts";

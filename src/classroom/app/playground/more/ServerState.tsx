@@ -1,7 +1,7 @@
 /** Shows the state variables of Figure 2 of the Raft paper, for one server or as a table of all. */
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import { Fact } from "../../../../workbench/app/ui/controls/index.ts";
-import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { Fact } from "#workbench/app/ui/controls/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
 import { type SimulatedNode, type SimulationState, simulationOf } from "../../simulation-view.ts";
 import { moreText, stateText as text } from "../../simulation.text.ts";
 import { targetOf } from "../targets.ts";

@@ -1,6 +1,6 @@
 /** The form under More that changes the election timeout. */
-import { fail } from "../../../../viewer/core/base/index.ts";
-import { checkSetup, inMilliseconds, milliseconds } from "../../../core/simulation/index.ts";
+import { fail } from "#viewer/core/base/index.ts";
+import { checkSetup, inMilliseconds, milliseconds } from "#classroom/core/simulation/index.ts";
 import { CheckedForm } from "./Choices.tsx";
 import type { OpenSimulation } from "../use-simulation.ts";
 import { givenText as text } from "../given/given.text.ts";

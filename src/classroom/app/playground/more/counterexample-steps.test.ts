@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
-import { FAULTS } from "../../../core/raft/index.ts";
-import { replay, violationIn } from "../../../core/simulation/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { FAULTS } from "#classroom/core/raft/index.ts";
+import { replay, violationIn } from "#classroom/core/simulation/index.ts";
 import { HUNT_LIMITS, huntViolation } from "../../simulation/engine/jobs.ts";
 import { nextStep } from "./counterexample-steps.ts";
 

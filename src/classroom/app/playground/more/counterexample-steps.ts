@@ -1,5 +1,5 @@
 /** Gives each step of a counterexample about the same real time, however long it is in the run. */
-import { speedAfter } from "../../../../workbench/app/timeline/transport/speed-scale.ts";
+import { speedAfter } from "#workbench/app/timeline/transport/speed-scale.ts";
 
 const REAL_STEP_MS = 1_500;
 /** How far a step plays beyond its instant, so that all events of that instant have happened. */

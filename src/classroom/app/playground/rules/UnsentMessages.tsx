@@ -3,8 +3,8 @@
  * instant of a decision, but a server that has something to save sends only after its disk write.
  * Without these, "Ask the others for their votes" would stand beside a ring with no request in it.
  */
-import { useAppStore } from "../../../../workbench/app/ui/page/index.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { useAppStore } from "#workbench/app/ui/page/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { MessagePaths, MovingParts, type RingProps } from "../../picture/index.ts";
 import { type SimulationState, simulationOf } from "../../simulation-view.ts";
 import { useRules } from "./rules-state.ts";

@@ -1,8 +1,8 @@
 /** Opens the panel of rules from a link's `?rules`, and keeps that parameter up to date. */
 import { useEffect, useState } from "react";
-import { readAddress, updateAddress } from "../../../../workbench/app/browser/index.ts";
-import { usePage } from "../../../../workbench/app/ui/page/index.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { readAddress, updateAddress } from "#workbench/app/browser/index.ts";
+import { usePage } from "#workbench/app/ui/page/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { runAddress } from "../../simulation/index.ts";
 import { stopOf } from "../captions/caption-state.ts";

@@ -1,8 +1,8 @@
 /** The decision that the panel of rules shows, and the moves to the one before and after it. */
 import { create } from "zustand";
-import type { AppState, AppStore } from "../../../../workbench/app/store/index.ts";
-import type { PageContextValue } from "../../../../workbench/app/ui/page/index.ts";
-import type { Microseconds } from "../../../core/simulation/index.ts";
+import type { AppState, AppStore } from "#workbench/app/store/index.ts";
+import type { PageContextValue } from "#workbench/app/ui/page/index.ts";
+import type { Microseconds } from "#classroom/core/simulation/index.ts";
 import {
   type DecisionPlace,
   type DecisionQuery,

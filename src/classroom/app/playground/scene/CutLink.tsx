@@ -1,5 +1,5 @@
 /** A link that is cut, in both directions or in one, and the link under the pointer. */
-import { distance } from "../../../../viewer/core/base/index.ts";
+import { distance } from "#viewer/core/base/index.ts";
 import { Cross, type Segment, arrowPath, pathOf, pointBetween } from "../../picture/index.ts";
 import type { DrawnWay } from "./links.ts";
 

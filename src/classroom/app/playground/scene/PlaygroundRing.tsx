@@ -1,7 +1,7 @@
 /** The playground's ring: servers to choose, messages to inspect, and links to cut. */
 import type { MouseEvent, ReactNode } from "react";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { useActions, usePage, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { useActions, usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
 import {
   LostMessage,
   MessagePaths,

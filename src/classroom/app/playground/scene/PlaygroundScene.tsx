@@ -1,7 +1,7 @@
 /** The ring, the logs and the client's requests, with their legend. */
 import { type CSSProperties, useLayoutEffect, useRef, useState } from "react";
-import { Button } from "../../../../workbench/app/ui/controls/index.ts";
-import { useActions, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { Button } from "#workbench/app/ui/controls/index.ts";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
 import {
   CONFLICT,
   CROSS,

@@ -1,5 +1,5 @@
 /** The geometry of cuts in the ring: what a drawn line separates, and where messages are lost. */
-import { type Point, distance } from "../../../../viewer/core/base/index.ts";
+import { type Point, distance } from "#viewer/core/base/index.ts";
 import {
   type RingLayout,
   type Segment,

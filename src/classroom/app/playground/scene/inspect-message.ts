@@ -1,5 +1,5 @@
 /** Opens a message in flight in the side column. */
-import type { AppState } from "../../../../workbench/app/store/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { playground, openSide } from "../playground-state.ts";
 

@@ -1,7 +1,7 @@
 /** The links between two servers: which are cut, and which a click or a stroke selects. */
-import { type Point, distance } from "../../../../viewer/core/base/index.ts";
-import type { AppState } from "../../../../workbench/app/store/index.ts";
-import type { Action } from "../../../core/simulation/index.ts";
+import { type Point, distance } from "#viewer/core/base/index.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
+import type { Action } from "#classroom/core/simulation/index.ts";
 import {
   MOST_WIRED,
   type RingLayout,

@@ -1,9 +1,9 @@
 /** The pointer in the ring: a click selects a link, and a stroke across the cluster splits it. */
 import { type MouseEvent, type PointerEvent, useRef, useState } from "react";
-import { isRepeatedClick } from "../../../../viewer/app/input/double-click.ts";
-import { type Point, distance } from "../../../../viewer/core/base/index.ts";
-import { hasSelection } from "../../../../workbench/app/store/index.ts";
-import { useActions, useAppStore } from "../../../../workbench/app/ui/page/index.ts";
+import { isRepeatedClick } from "#viewer/app/input/double-click.ts";
+import { type Point, distance } from "#viewer/core/base/index.ts";
+import { hasSelection } from "#workbench/app/store/index.ts";
+import { useActions, useAppStore } from "#workbench/app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import type { RingLayout, Segment } from "../../picture/index.ts";
 import { type SimulationState, controlsOf } from "../../simulation-view.ts";

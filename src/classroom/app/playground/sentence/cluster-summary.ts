@@ -1,6 +1,6 @@
 /** Sums up a simulated cluster's current state in a sentence: who leads, or why nobody does. */
-import { listOf, inWords } from "../../../../viewer/core/base/index.ts";
-import { quorumSize } from "../../../core/raft/index.ts";
+import { listOf, inWords } from "#viewer/core/base/index.ts";
+import { quorumSize } from "#classroom/core/raft/index.ts";
 import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
 import { isRunningLeader, newestLeader } from "../targets.ts";
 

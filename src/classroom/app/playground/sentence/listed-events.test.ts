@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { listedEvents } from "./listed-events.ts";
 
 test("events of one instant keep their order, and only a direct repeat is dropped", () => {

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type Action,
   type Run,
   encodeRun,
   milliseconds,
   replay,
-} from "../../../core/simulation/index.ts";
-import { randomRun } from "../../../core/simulation/search/random-run.ts";
-import { EXERCISES, briskCluster, startOf } from "../../../core/exercises/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import { randomRun } from "#classroom/core/simulation/search/random-run.ts";
+import { EXERCISES, briskCluster, startOf } from "#classroom/core/exercises/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";
 import { firstRun, endOfSetup } from "../open-playground.ts";

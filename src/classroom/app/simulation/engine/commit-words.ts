@@ -1,6 +1,6 @@
 /** Says why a leader committed entries, with the same wording as the replay of a write. */
-import { inWords, plural } from "../../../../viewer/core/base/index.ts";
-import { commitSentence } from "../../../../workbench/core/stream/replicated-log/index.ts";
+import { inWords, plural } from "#viewer/core/base/index.ts";
+import { commitSentence } from "#workbench/core/stream/replicated-log/index.ts";
 import {
   type Membership,
   type NodeId,
@@ -9,8 +9,8 @@ import {
   jointCommittedIndex,
   termAt,
   votersOf,
-} from "../../../core/raft/index.ts";
-import type { WorldFact } from "../../../core/simulation/index.ts";
+} from "#classroom/core/raft/index.ts";
+import type { WorldFact } from "#classroom/core/simulation/index.ts";
 import { entryDataText } from "./message-words.ts";
 
 type SteppedFact = Extract<WorldFact, { type: "stepped" }>;

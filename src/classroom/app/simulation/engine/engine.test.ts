@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
-import { decode } from "../../../../viewer/core/protocol/index.ts";
-import { FAULTS } from "../../../core/raft/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { FAULTS } from "#classroom/core/raft/index.ts";
 import {
   type Run,
   hunt,
@@ -9,7 +9,7 @@ import {
   seconds,
   setupOf,
   violationIn,
-} from "../../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { Engine } from "./engine.ts";
 import type { EngineResponse, EngineRequest } from "../engine-protocol.ts";
 import { simulationState } from "./simulation-state.ts";

@@ -1,8 +1,14 @@
 /** Back and Next reach every decision of a run, and leave the run as it is. */
 import { expect, test } from "vitest";
-import { decisionOf, isDecision } from "../../../core/figure-2/index.ts";
-import { type Run, nameOfHost, replay, seconds, setupOf } from "../../../core/simulation/index.ts";
-import { randomRun } from "../../../core/simulation/search/random-run.ts";
+import { decisionOf, isDecision } from "#classroom/core/figure-2/index.ts";
+import {
+  type Run,
+  nameOfHost,
+  replay,
+  seconds,
+  setupOf,
+} from "#classroom/core/simulation/index.ts";
+import { randomRun } from "#classroom/core/simulation/search/random-run.ts";
 import type { DecisionPlace } from "../../simulation-view.ts";
 import { findDecisions } from "./find-decisions.ts";
 import { RunHistory } from "./run-history.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { FAULTS, type FaultId } from "../../../core/raft/index.ts";
-import { violationIn } from "../../../core/simulation/index.ts";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
+import { FAULTS, type FaultId } from "#classroom/core/raft/index.ts";
+import { violationIn } from "#classroom/core/simulation/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { HUNT_LIMITS, huntViolation } from "./jobs.ts";
 import type { HuntProgress } from "../../simulation-view.ts";
 

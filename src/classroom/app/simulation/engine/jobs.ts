@@ -1,5 +1,5 @@
 /** Runs a job, and reports its progress and result. */
-import type { Fault } from "../../../core/raft/index.ts";
+import type { Fault } from "#classroom/core/raft/index.ts";
 import {
   type Run,
   SHORT_SCRIPTS,
@@ -8,8 +8,8 @@ import {
   replay,
   simplifyRun,
   violationIn,
-} from "../../../core/simulation/index.ts";
-import type { JobEvent } from "../../../../workbench/app/store/index.ts";
+} from "#classroom/core/simulation/index.ts";
+import type { JobEvent } from "#workbench/app/store/index.ts";
 import type { HuntProgress, HuntResult, RunHash } from "../../simulation-view.ts";
 import type { Job } from "../engine-protocol.ts";
 import { instantOf } from "../simulation-time.ts";

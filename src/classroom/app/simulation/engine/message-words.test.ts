@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { RaftMessage } from "../../../core/raft/index.ts";
+import type { RaftMessage } from "#classroom/core/raft/index.ts";
 import { messageFields, messageTitle } from "./message-words.ts";
 
 const name = (id: number): string => `S${id}`;

@@ -1,13 +1,13 @@
 /** Messages and entries in words, with the names of Figures 2 and 13 of the Raft paper. */
-import { rpcName } from "../../../core/figure-2/index.ts";
+import { rpcName } from "#classroom/core/figure-2/index.ts";
 import type {
   LogEntry,
   MembershipChange,
   NodeChange,
   NodeId,
   RaftMessage,
-} from "../../../core/raft/index.ts";
-import { parseCommand } from "../../../core/simulation/index.ts";
+} from "#classroom/core/raft/index.ts";
+import { parseCommand } from "#classroom/core/simulation/index.ts";
 
 export type NameOf = (node: NodeId) => string;
 type Field = readonly [name: string, ...lines: string[]];

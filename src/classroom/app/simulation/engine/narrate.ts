@@ -2,7 +2,7 @@
  * Turns the simulator's facts into sentences on what happened and why. They use the past tense, so
  * that they stay true as the run goes on.
  */
-import { inWords, listOf, plural } from "../../../../viewer/core/base/index.ts";
+import { inWords, listOf, plural } from "#viewer/core/base/index.ts";
 import {
   NOBODY,
   type NodeId,
@@ -11,7 +11,7 @@ import {
   quorumSize,
   termAt,
   votersOf,
-} from "../../../core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import {
   type Action,
   type Operation,
@@ -20,7 +20,7 @@ import {
   hostOf,
   isCut,
   nameOfHost,
-} from "../../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 import { instantOf } from "../simulation-time.ts";
 import { commitWords } from "./commit-words.ts";

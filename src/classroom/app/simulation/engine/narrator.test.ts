@@ -7,7 +7,7 @@ import {
   seconds,
   setupOf,
   worldAfter,
-} from "../../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import { Narrator } from "./narrator.ts";
 import { simulationState } from "./simulation-state.ts";
 

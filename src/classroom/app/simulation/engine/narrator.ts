@@ -1,5 +1,5 @@
 /** Collects the sentences about a run's facts, with each cause before its effects. */
-import type { FactListener, Microseconds } from "../../../core/simulation/index.ts";
+import type { FactListener, Microseconds } from "#classroom/core/simulation/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 import { narrate } from "./narrate.ts";
 

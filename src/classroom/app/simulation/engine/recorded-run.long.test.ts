@@ -1,14 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { EMPTY_CLUSTER, leadersOf, nameOf, reduce } from "../../../../viewer/core/cluster/index.ts";
-import { decode } from "../../../../viewer/core/protocol/index.ts";
-import { type Run, leaderOf, replay, seconds, setupOf } from "../../../core/simulation/index.ts";
-import { autopilotFor } from "../../../core/simulation/inputs/setup.ts";
-import type { RunRecording } from "../../../../workbench/app/store/index.ts";
+import { EMPTY_CLUSTER, leadersOf, nameOf, reduce } from "#viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { type Run, leaderOf, replay, seconds, setupOf } from "#classroom/core/simulation/index.ts";
+import { autopilotFor } from "#classroom/core/simulation/inputs/setup.ts";
+import type { RunRecording } from "#workbench/app/store/index.ts";
 import { FILE_LIMITS, recordRun } from "./recorded-run.ts";
-import {
-  type Recording,
-  parseRecording,
-} from "../../../../../tests/support/core/parse-recording.ts";
+import { type Recording, parseRecording } from "#tests/support/core/parse-recording.ts";
 
 const SETUP = setupOf({ seed: 7, voters: 3 });
 const CRASH: Run = {

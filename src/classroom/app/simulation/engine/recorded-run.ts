@@ -2,16 +2,16 @@
  * Writes a run as a recording, with every message of an exporter. If the run is too long for a
  * file, only its last part is kept.
  */
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { type Message, encode } from "../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 import {
   LINE,
   type LineKind,
   createLineWriter,
   headerLine,
-} from "../../../../workbench/core/stream/recording/index.ts";
-import { type Microseconds, type Run, ClusterReporter } from "../../../core/simulation/index.ts";
-import type { RunRecording } from "../../../../workbench/app/store/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
+import { type Microseconds, type Run, ClusterReporter } from "#classroom/core/simulation/index.ts";
+import type { RunRecording } from "#workbench/app/store/index.ts";
 import { RunHistory } from "./run-history.ts";
 import { instantOf } from "../simulation-time.ts";
 

@@ -1,6 +1,6 @@
 /** Tells what the user's client asked, what it was told, and what became of its write. */
-import { requestSentence } from "../../../../viewer/core/clients/index.ts";
-import type { SimulationSetup, WorldFact } from "../../../core/simulation/index.ts";
+import { requestSentence } from "#viewer/core/clients/index.ts";
+import type { SimulationSetup, WorldFact } from "#classroom/core/simulation/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 
 /** Describes a new or changed request. Undefined if the change doesn't affect its sentence. */

@@ -6,10 +6,10 @@ import {
   encodeRun,
   replay,
   setupOf,
-} from "../../../core/simulation/index.ts";
-import { autopilotFor } from "../../../core/simulation/inputs/setup.ts";
+} from "#classroom/core/simulation/index.ts";
+import { autopilotFor } from "#classroom/core/simulation/inputs/setup.ts";
 import { RunHistory } from "./run-history.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const paper = setupOf({ seed: 5 });
 const SETUP = setupOf({ seed: 5, autopilot: autopilotFor(paper.pace) });

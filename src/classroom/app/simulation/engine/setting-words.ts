@@ -1,8 +1,8 @@
 /**
  * Describes actions with no immediate effect on the picture, so that every button gives feedback.
  */
-import { countOf } from "../../../../viewer/core/base/index.ts";
-import { type Action, inMilliseconds } from "../../../core/simulation/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
+import { type Action, inMilliseconds } from "#classroom/core/simulation/index.ts";
 
 const switched = (what: string, on: boolean): string => `${what} was switched ${on ? "on" : "off"}`;
 

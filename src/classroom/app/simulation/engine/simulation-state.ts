@@ -10,7 +10,7 @@ import {
   quorumSize,
   mayStand,
   termAt,
-} from "../../../core/raft/index.ts";
+} from "#classroom/core/raft/index.ts";
 import {
   type Host,
   type NetworkPacket,
@@ -20,7 +20,7 @@ import {
   leaderOf,
   nameOfHost,
   wasCommitted,
-} from "../../../core/simulation/index.ts";
+} from "#classroom/core/simulation/index.ts";
 import type {
   ElectionTimer,
   SimulatedEntry,

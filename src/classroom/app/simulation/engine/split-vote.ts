@@ -2,7 +2,7 @@
  * Recognises the moment after which no candidate of a term can win. A candidate asks only once, so
  * it can still get only the votes for which its request is on the way.
  */
-import { inWords } from "../../../../viewer/core/base/index.ts";
+import { inWords } from "#viewer/core/base/index.ts";
 import {
   NOBODY,
   type NodeId,
@@ -11,8 +11,8 @@ import {
   type Term,
   isJoint,
   quorumSize,
-} from "../../../core/raft/index.ts";
-import { type World, type WorldFact, isCut, nameOfHost } from "../../../core/simulation/index.ts";
+} from "#classroom/core/raft/index.ts";
+import { type World, type WorldFact, isCut, nameOfHost } from "#classroom/core/simulation/index.ts";
 
 /** The servers' states at one moment, and the messages that have yet to be handled. */
 interface Poll {

@@ -11,7 +11,7 @@ import {
   stored,
   termsIn,
   wait,
-} from "../../../../../tests/support/core/paper-fixture.ts";
+} from "#tests/support/core/paper-fixture.ts";
 
 describe("InstallSnapshot", () => {
   const disk = diskIn(3, [1, 1, 2, 2]);

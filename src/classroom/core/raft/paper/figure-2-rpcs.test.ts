@@ -1,7 +1,7 @@
 /** Figure 2 of the Raft paper, rule by rule: the state, AppendEntries and RequestVote. */
 import { describe, expect, it } from "vitest";
 import { applyWrite, step } from "../index.ts";
-import { loneNode } from "../../../../../tests/support/core/network-fixture.ts";
+import { loneNode } from "#tests/support/core/network-fixture.ts";
 import {
   FIVE,
   append,
@@ -18,7 +18,7 @@ import {
   termsIn,
   vote,
   wait,
-} from "../../../../../tests/support/core/paper-fixture.ts";
+} from "#tests/support/core/paper-fixture.ts";
 
 describe("the state", () => {
   it("starts in term 0, without a vote, a log or a commit", () => {

@@ -1,7 +1,7 @@
 /** Figure 2 of the Raft paper, rule by rule: what servers do in each role. */
 import { describe, expect, it } from "vitest";
 import { type RaftMessage, type RaftNode, step, ticksUntilDue } from "../index.ts";
-import { TestNetwork } from "../../../../../tests/support/core/network-fixture.ts";
+import { TestNetwork } from "#tests/support/core/network-fixture.ts";
 import {
   append,
   candidateIn,
@@ -15,7 +15,7 @@ import {
   termsIn,
   vote,
   wait,
-} from "../../../../../tests/support/core/paper-fixture.ts";
+} from "#tests/support/core/paper-fixture.ts";
 
 const toOthers = (fields: object) => [2, 3, 4, 5].map((to) => ({ from: 1, to, ...fields }));
 const timeOut = (node: RaftNode) => wait(node, ticksUntilDue(node));

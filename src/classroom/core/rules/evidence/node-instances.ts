@@ -3,10 +3,10 @@
  * start to a crash. A test that can't end a node's threads leaves them running, so the old instance
  * keeps printing under the same name after its crash, and even after its test.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { TestMark } from "../../printed/index.ts";
-import type { NodeReport } from "../../../../viewer/core/protocol/index.ts";
-import type { MessageEvidence } from "../../../../workbench/core/history/detect/violation.ts";
+import type { NodeReport } from "#viewer/core/protocol/index.ts";
+import type { MessageEvidence } from "#workbench/core/history/detect/violation.ts";
 import type { Sent } from "./rpcs.ts";
 
 /** What is known about the instance that printed an "applied" line. */

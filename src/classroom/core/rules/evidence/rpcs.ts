@@ -1,12 +1,8 @@
 /** Finds the request that a reply answers. */
 import type { Conventions } from "../../conventions/index.ts";
-import { since, entryOf } from "../../../../viewer/core/base/index.ts";
-import {
-  type EventMessage,
-  type RaftFields,
-  requestKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
-import type { MessageEvidence } from "../../../../workbench/core/history/detect/violation.ts";
+import { since, entryOf } from "#viewer/core/base/index.ts";
+import { type EventMessage, type RaftFields, requestKindOf } from "#viewer/core/protocol/index.ts";
+import type { MessageEvidence } from "#workbench/core/history/detect/violation.ts";
 
 /** A message between two nodes, with its time and its Raft fields. */
 export interface Sent extends MessageEvidence {

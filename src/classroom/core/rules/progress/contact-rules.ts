@@ -1,10 +1,7 @@
 /** Finds leaders that stop sending heartbeats, or keep leading after hearing of a newer term. */
-import { type Instant, since, entryOf } from "../../../../viewer/core/base/index.ts";
-import type { EventMessage, NodeReport } from "../../../../viewer/core/protocol/index.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import { type Instant, since, entryOf } from "#viewer/core/base/index.ts";
+import type { EventMessage, NodeReport } from "#viewer/core/protocol/index.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import { type Sent, isLost } from "../evidence/rpcs.ts";
 
 /**

@@ -1,9 +1,6 @@
 /** Finds a long series of elections that nobody wins, although most nodes answer. */
 import type { TermRecord, TermRecords } from "../safety/term-record.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 
 /** How many elections must fail in a row. With random timeouts that is next to impossible. */
 const FAILED_ELECTIONS = 10;

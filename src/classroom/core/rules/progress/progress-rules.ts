@@ -3,13 +3,10 @@
  * nothing, or its followers don't wait for it. One such term proves nothing, so only a series is
  * reported.
  */
-import { type Instant, since } from "../../../../viewer/core/base/index.ts";
+import { type Instant, since } from "#viewer/core/base/index.ts";
 import { type Sent, hasArrived, isLost } from "../evidence/rpcs.ts";
 import type { TermRecords } from "../safety/term-record.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 
 /** How many elections must be won, with no leader's message in between, to be reported. */
 const IDLE_WINS = 10;

@@ -1,10 +1,7 @@
 /** Checks that a leader commits an entry once a majority has it: not before, and not much later. */
 import type { Conventions } from "../../conventions/index.ts";
-import { type Instant, since, entryOf } from "../../../../viewer/core/base/index.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import { type Instant, since, entryOf } from "#viewer/core/base/index.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import { type Rpc, type Sent } from "../evidence/rpcs.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 

@@ -1,7 +1,7 @@
 /** What a test did to its cluster, how it ended, and who could still reach whom. */
-import { type Instant, since, entryOf } from "../../../../viewer/core/base/index.ts";
+import { type Instant, since, entryOf } from "#viewer/core/base/index.ts";
 import { type TestMark, isKnownKind } from "../../printed/index.ts";
-import { requestKindOf } from "../../../../viewer/core/protocol/index.ts";
+import { requestKindOf } from "#viewer/core/protocol/index.ts";
 import { type Sent, isLost } from "../evidence/rpcs.ts";
 
 export interface TestResult {

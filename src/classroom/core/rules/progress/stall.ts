@@ -1,17 +1,11 @@
 /** Says where progress stopped in a test that did not pass. */
-import {
-  type Instant,
-  countOf,
-  listOf,
-  since,
-  displayText,
-} from "../../../../viewer/core/base/index.ts";
+import { type Instant, countOf, listOf, since, displayText } from "#viewer/core/base/index.ts";
 import type { ApplyRules } from "../safety/apply-rules.ts";
 import { type FollowerExchange, type LeaderProgress, endOf } from "./replication-rules.ts";
 import { type Stall, lastElections, whyElectionsFail } from "./stalled-elections.ts";
 import type { TermRecords } from "../safety/term-record.ts";
 import type { RunningTest } from "./running-test.ts";
-import { isReply } from "../../../../viewer/core/protocol/index.ts";
+import { isReply } from "#viewer/core/protocol/index.ts";
 import type { Sent } from "../evidence/rpcs.ts";
 
 export interface EndOfTest {

@@ -1,7 +1,7 @@
 /** Explains why a test ends without a leader, although a majority can reach each other. */
-import { countOf, listOf } from "../../../../viewer/core/base/index.ts";
-import { isBehind } from "../../../../viewer/core/protocol/index.ts";
-import type { MessageEvidence } from "../../../../workbench/core/history/detect/violation.ts";
+import { countOf, listOf } from "#viewer/core/base/index.ts";
+import { isBehind } from "#viewer/core/protocol/index.ts";
+import type { MessageEvidence } from "#workbench/core/history/detect/violation.ts";
 import { type Sent, hasArrived } from "../evidence/rpcs.ts";
 import type { TermRecord, TermRecords } from "../safety/term-record.ts";
 import { logPositionText } from "../safety/vote-rules.ts";

@@ -2,13 +2,10 @@
  * Finds nodes that restart their election timer when they refuse a vote. A node should restart it
  * only when it hears from the leader, grants a vote or starts an election.
  */
-import { since } from "../../../../viewer/core/base/index.ts";
-import type { NodeReport } from "../../../../viewer/core/protocol/index.ts";
+import { since } from "#viewer/core/base/index.ts";
+import type { NodeReport } from "#viewer/core/protocol/index.ts";
 import type { Sent } from "../evidence/rpcs.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 
 /** A wait of more than this multiple of the longest timeout shows that the timer was restarted. */
 const TOO_LONG = 1.3;

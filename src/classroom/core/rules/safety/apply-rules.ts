@@ -1,11 +1,8 @@
 /** Checks that all nodes apply the same commands, in the order of the log. */
-import { displayText } from "../../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import type { TestMark } from "../../printed/index.ts";
 import type { Writer } from "../evidence/node-instances.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import type { TermRecords } from "./term-record.ts";
 
 type AppliedMark = Extract<TestMark, { type: "applied" }>;

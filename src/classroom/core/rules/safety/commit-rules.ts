@@ -1,12 +1,9 @@
 /** Checks from the nodes' own reports that entries are committed rightly, and then stay. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { LogPosition } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { LogPosition } from "#viewer/core/protocol/index.ts";
 import type { OnConflict } from "./relabelled-entries.ts";
 import type { TermRecord, TermRecords } from "./term-record.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import { logPositionText } from "./vote-rules.ts";
 
 /** What a node said of itself at one instant. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import type { Message } from "../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { RaftRules } from "../raft-rules.ts";
 
 function report(uuid: string, state: string, term: number, votedFor = ""): Message {

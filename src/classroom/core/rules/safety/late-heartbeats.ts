@@ -1,6 +1,6 @@
 /** Recognises pfsd's known fault: a replaced leader sends a last heartbeat in its successor's term. */
-import type { Violation } from "../../../../workbench/core/history/detect/violation.ts";
-import { type Message, parseNodeState } from "../../../../viewer/core/protocol/index.ts";
+import type { Violation } from "#workbench/core/history/detect/violation.ts";
+import { type Message, parseNodeState } from "#viewer/core/protocol/index.ts";
 
 export class LateHeartbeats {
   /** The term that each member last reported to lead. */

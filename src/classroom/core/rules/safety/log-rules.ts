@@ -1,12 +1,9 @@
 /** Checks Leader Completeness and Log Matching, and that committed entries are not replaced. */
-import { type LogPosition, isBehind } from "../../../../viewer/core/protocol/index.ts";
+import { type LogPosition, isBehind } from "#viewer/core/protocol/index.ts";
 import { LogTerms } from "./log-terms.ts";
 import type { OnConflict } from "./relabelled-entries.ts";
 import type { KnownPosition, TermRecord, TermRecords } from "./term-record.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import { logPositionText } from "./vote-rules.ts";
 
 export class LogRules {

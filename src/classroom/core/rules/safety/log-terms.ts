@@ -2,8 +2,8 @@
  * The terms of a log's entries, as far as they are known. Along a log, terms never decrease: what
  * lies between two entries of one term is of that term, too.
  */
-import type { LogPosition } from "../../../../viewer/core/protocol/index.ts";
-import type { MessageEvidence } from "../../../../workbench/core/history/detect/violation.ts";
+import type { LogPosition } from "#viewer/core/protocol/index.ts";
+import type { MessageEvidence } from "#workbench/core/history/detect/violation.ts";
 
 interface TermRange {
   readonly term: number;

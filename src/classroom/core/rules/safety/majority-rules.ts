@@ -2,12 +2,9 @@
  * Counts a winner's votes. A missing reply may have been a vote, so a node counts against the
  * winner only if each request to it is known to have been refused or lost.
  */
-import { entryOf, listOf } from "../../../../viewer/core/base/index.ts";
-import { type NodeReport, parseNodeState } from "../../../../viewer/core/protocol/index.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+import { entryOf, listOf } from "#viewer/core/base/index.ts";
+import { type NodeReport, parseNodeState } from "#viewer/core/protocol/index.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import { type Rpc, type Sent, isLost } from "../evidence/rpcs.ts";
 
 /** What became of a candidate's requests to one node. */

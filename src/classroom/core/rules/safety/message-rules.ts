@@ -1,7 +1,7 @@
 /** Finds impossible terms in a single message, or in a request and its reply. */
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
-import type { OnViolation } from "../../../../workbench/core/history/detect/violation.ts";
+import type { OnViolation } from "#workbench/core/history/detect/violation.ts";
 import type { Rpc, Sent } from "../evidence/rpcs.ts";
 
 /** Describes how a message contradicts itself, if it does. The text continues "S1 sent …". */

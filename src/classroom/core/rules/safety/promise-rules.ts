@@ -4,8 +4,8 @@
  */
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
-import { type LogPosition, isBehind } from "../../../../viewer/core/protocol/index.ts";
-import type { OnViolation } from "../../../../workbench/core/history/detect/violation.ts";
+import { type LogPosition, isBehind } from "#viewer/core/protocol/index.ts";
+import type { OnViolation } from "#workbench/core/history/detect/violation.ts";
 import { type Rpc, type Sent, isLost } from "../evidence/rpcs.ts";
 import { isOtherInstance } from "./message-rules.ts";
 import type { TermRecords } from "./term-record.ts";

@@ -1,9 +1,9 @@
 /** Entries whose terms differ in pfsd are judged by their ids. */
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import type { Message } from "../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { RaftRules } from "../raft-rules.ts";
-import { originOf } from "../../../../../tests/support/core/origins.ts";
+import { originOf } from "#tests/support/core/origins.ts";
 
 const AFTER_FIVE = { term: 3, prevLogIndex: 5, prevLogTerm: 1, entryCount: 0 };
 const EMPTY = { term: 1, commitIndex: 0, lastLogIndex: 0, lastLogTerm: 0 };

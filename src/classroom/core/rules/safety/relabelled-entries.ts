@@ -3,9 +3,9 @@
  * a conflict breaks a rule only if the entries' ids differ. All other conflicts together get one
  * note.
  */
-import type { OnViolation } from "../../../../workbench/core/history/detect/violation.ts";
-import type { EventMessage } from "../../../../viewer/core/protocol/index.ts";
-import { EntryIds } from "../../../../workbench/core/stream/replicated-log/index.ts";
+import type { OnViolation } from "#workbench/core/history/detect/violation.ts";
+import type { EventMessage } from "#viewer/core/protocol/index.ts";
+import { EntryIds } from "#workbench/core/stream/replicated-log/index.ts";
 import type { KnownPosition } from "./term-record.ts";
 import { logPositionText } from "./vote-rules.ts";
 

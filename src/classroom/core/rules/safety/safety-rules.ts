@@ -10,11 +10,8 @@ import {
   type NodeReport,
   parseNodeState,
   positionOf,
-} from "../../../../viewer/core/protocol/index.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../workbench/core/history/detect/violation.ts";
+} from "#viewer/core/protocol/index.ts";
+import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import type { Sent } from "../evidence/rpcs.ts";
 import { CommitRules } from "./commit-rules.ts";
 import { LogRules } from "./log-rules.ts";

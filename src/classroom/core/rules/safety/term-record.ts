@@ -1,8 +1,8 @@
 /** The facts that a stream has shown of one term. */
-import type { LogPosition } from "../../../../viewer/core/protocol/index.ts";
+import type { LogPosition } from "#viewer/core/protocol/index.ts";
 import { LogTerms } from "./log-terms.ts";
 import type { Sent } from "../evidence/rpcs.ts";
-import type { MessageEvidence } from "../../../../workbench/core/history/detect/violation.ts";
+import type { MessageEvidence } from "#workbench/core/history/detect/violation.ts";
 
 /** A position in the log of a node, and what showed it. */
 export interface KnownPosition extends LogPosition {

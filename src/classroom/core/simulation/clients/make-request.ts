@@ -1,5 +1,5 @@
 /** Makes the user's requests. Each gets a client of its own, which asks one host once. */
-import type { ClientRequest } from "../../../../viewer/core/protocol/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import { giveUp } from "../requests/client-answers.ts";
 import { ask } from "./clients.ts";

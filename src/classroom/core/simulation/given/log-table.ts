@@ -1,5 +1,5 @@
 /** Reads a table of logs, with a row or a column for each server. */
-import { type Result, fail, listOf, ok, plural } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, listOf, ok, plural } from "#viewer/core/base/index.ts";
 import {
   GIVEN_LIMITS,
   type GivenLogs,

@@ -1,5 +1,5 @@
 /** Finds a table's title, its indexes, and the cells of each server, in a row or in a column. */
-import { type Result, fail, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import { GIVEN_LIMITS } from "../inputs/given-logs.ts";
 import { RANGE } from "./joined-terms.ts";
 import { REMARK, TERM_IN_NAME } from "./plain-lines.ts";

@@ -1,5 +1,5 @@
 /** Cuts the lines of a typed or pasted table into cells. */
-import { cellsIn } from "../../../../viewer/core/base/index.ts";
+import { cellsIn } from "#viewer/core/base/index.ts";
 import { plainLines } from "./plain-lines.ts";
 
 export interface TableLine {

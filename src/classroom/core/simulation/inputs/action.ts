@@ -1,5 +1,5 @@
 /** The actions that users, lessons, tests and the autopilot can perform on a simulated world. */
-import { type Result, fail, isObject, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, isObject, ok } from "#viewer/core/base/index.ts";
 import { FAULTS } from "../../raft/index.ts";
 import { seconds } from "./time.ts";
 import {

@@ -1,5 +1,5 @@
 /** Logs that a cluster starts from, and the rules of Raft that they must keep. */
-import { type Result, fail, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { Disk, Term } from "../../raft/index.ts";
 
 /** For each server, the terms of its entries from index 1 on. */

@@ -1,5 +1,5 @@
 /** The initial settings of a world. With the actions, they determine everything that happens. */
-import { type Result, fail, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import { RAFT_RULES } from "../../raft/index.ts";
 import { FAULT_IDS, MAX_NODES, PERMILLE, SPAN } from "./action.ts";
 import { GIVEN_LIMITS, brokenRuleIn } from "./given-logs.ts";

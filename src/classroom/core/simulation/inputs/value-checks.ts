@@ -1,6 +1,6 @@
 /** Checks for untrusted values. Each returns what is wrong, or undefined. */
 
-import { isObject } from "../../../../viewer/core/base/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
 
 /** Returns undefined for a valid value, otherwise text like "must be …". */
 interface ValueCheck<Valid = unknown> {

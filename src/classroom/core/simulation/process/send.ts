@@ -1,6 +1,6 @@
 /** Sends messages, and decides which of them are lost or duplicated. */
 
-import { firstIndexWhere } from "../../../../viewer/core/base/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
 import type { RaftMessage } from "../../raft/index.ts";
 import { type WorldDraft, emitFact, editableHost } from "../world/draft.ts";
 import { type LossReason, NETWORK_CAPACITY, type NetworkPacket, isCut } from "../world/network.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { advance, createWorld, seconds, setupOf, worldAfter } from "../index.ts";
 import { isCutOff } from "./cut-off.ts";
 

@@ -4,7 +4,7 @@ import {
   type NodeReport,
   type RaftFacts,
   roleText,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   type Membership,
   type NodeId,

@@ -1,5 +1,5 @@
 /** The payloads of simulated messages, and the names of their log entries. */
-import type { EntryName } from "../../../../viewer/core/protocol/index.ts";
+import type { EntryName } from "#viewer/core/protocol/index.ts";
 import type { LogEntry, RaftMessage } from "../../raft/index.ts";
 import { parseCommand } from "../world/operation.ts";
 

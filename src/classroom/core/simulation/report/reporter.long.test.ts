@@ -1,10 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  type EventMessage,
-  type Message,
-  decode,
-  encode,
-} from "../../../../viewer/core/protocol/index.ts";
+import { type EventMessage, type Message, decode, encode } from "#viewer/core/protocol/index.ts";
 import {
   type Action,
   type ReporterOptions,

@@ -1,5 +1,5 @@
 /** Records the answers to the user's requests. An answer never changes afterwards. */
-import type { ClientRequest, RequestObstacle } from "../../../../viewer/core/protocol/index.ts";
+import type { ClientRequest, RequestObstacle } from "#viewer/core/protocol/index.ts";
 import { type NodeId, jointVoteResult } from "../../raft/index.ts";
 import type { Client } from "../world/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";

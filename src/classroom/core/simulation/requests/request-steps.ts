@@ -1,5 +1,5 @@
 /** Records what a host does with a user's request: it refuses, forwards or appends it. */
-import type { ClientRequest } from "../../../../viewer/core/protocol/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import { NOBODY, type NodeId, type StepInput, type StepOutput } from "../../raft/index.ts";
 import { commandText, readContext } from "../world/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";

@@ -1,5 +1,5 @@
 /** A teacher's captions and questions on moments of a run, and their form in the run's text. */
-import { type Result, fail, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import type { Microseconds } from "../inputs/time.ts";
 import { integer, list, problemIn, text } from "../inputs/value-checks.ts";
 

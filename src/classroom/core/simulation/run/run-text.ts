@@ -6,7 +6,7 @@
  * and their cover follow, which older releases ignore. In that JSON, characters that are not
  * allowed in an address are swapped with characters that are, and the rest is percent-encoded.
  */
-import { type Result, fail, isObject, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, isObject, ok } from "#viewer/core/base/index.ts";
 import { RAFT_RULES, type RaftVariant } from "../../raft/index.ts";
 import { type Microseconds, seconds } from "../inputs/time.ts";
 import { NO_COVER, readCaptions, readCover, writeCaption, writeCover } from "./captions.ts";

@@ -1,6 +1,6 @@
 /** Hashes everything that happens in a run. Runs with equal hashes were equal in every fact. */
 
-import { isObject } from "../../../../viewer/core/base/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import { lastIndex, lastTerm } from "../../raft/index.ts";

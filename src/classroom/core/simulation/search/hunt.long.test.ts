@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 import { INVARIANTS } from "../../invariants/index.ts";
 import { FAULTS } from "../../raft/index.ts";
 import { decodeRun, encodeRun } from "../run/run-text.ts";

@@ -1,6 +1,6 @@
 /** Watches a simulated world and remembers the first violation. */
 
-import { plural, requireValue } from "../../../../viewer/core/base/index.ts";
+import { plural, requireValue } from "#viewer/core/base/index.ts";
 import {
   type CheckedNode,
   type CheckedStep,

@@ -1,5 +1,5 @@
 /** Creates a world. All hosts start at the same time, with empty or given logs. */
-import { assert } from "../../../../viewer/core/base/index.ts";
+import { assert } from "#viewer/core/base/index.ts";
 import {
   type Membership,
   type NodeId,

@@ -1,7 +1,7 @@
 /** A mutable copy of a world, which becomes a world again when it is closed. */
 
 import type { Mutable, NodeId } from "../../raft/index.ts";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import type { WorldFact, FactListener } from "./fact.ts";
 import type { Host } from "./host.ts";
 import type { Network, NetworkPacket } from "./network.ts";

@@ -1,6 +1,6 @@
 /** Everything that can happen in a world. Facts go to a listener and are not stored. */
 
-import type { ClientRequest } from "../../../../viewer/core/protocol/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import type {
   Disk,
   LogEntry,

@@ -1,6 +1,6 @@
 /** Random numbers with an integer state. Whoever draws a number keeps the new state. */
 
-import { nextRandom } from "../../../../viewer/core/base/index.ts";
+import { nextRandom } from "#viewer/core/base/index.ts";
 
 /** The state of a generator: any 32-bit integer. */
 export type RandomState = number;

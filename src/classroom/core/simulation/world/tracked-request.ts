@@ -1,5 +1,5 @@
 /** The record of the user's requests. It is only for display: no host reads it. */
-import { keptRequests } from "../../../../viewer/core/clients/index.ts";
+import { keptRequests } from "#viewer/core/clients/index.ts";
 import { type WorldDraft, emitFact } from "./draft.ts";
 import type { World, HostRequest, TrackedRequest } from "./world.ts";
 

@@ -1,5 +1,5 @@
 /** The complete state of a simulated cluster, as plain data. Any world can be a checkpoint. */
-import type { ClientRequest } from "../../../../viewer/core/protocol/index.ts";
+import type { ClientRequest } from "#viewer/core/protocol/index.ts";
 import type { NodeId, LogIndex } from "../../raft/index.ts";
 import type { Action } from "../inputs/action.ts";
 import type { Client, Operation } from "./operation.ts";

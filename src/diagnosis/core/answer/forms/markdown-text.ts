@@ -2,7 +2,7 @@
  * Makes text from logs and exporters safe in Markdown. Nothing is escaped: a word is either plain
  * or goes into a code span, where links, mentions and HTML have no effect.
  */
-import { displayText } from "../../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 
 const TEXT_LIMIT = 4_000;
 const NAME_WORDS = 16;

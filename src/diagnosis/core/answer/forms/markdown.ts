@@ -1,7 +1,7 @@
 /** An answer as a report in Markdown, for pasting into an issue. Files appear without folders. */
-import { countOf, shortNames } from "../../../../viewer/core/base/index.ts";
-import { DATA_LOSS } from "../../../../workbench/core/problems/index.ts";
-import type { NextStep } from "../../../../viewer/core/protocol/index.ts";
+import { countOf, shortNames } from "#viewer/core/base/index.ts";
+import { DATA_LOSS } from "#workbench/core/problems/index.ts";
+import type { NextStep } from "#viewer/core/protocol/index.ts";
 import type { Answer } from "../answer.ts";
 import { type PlaceRange, placeText, quoteHead } from "../parts/places.ts";
 import type { Unexplained } from "../parts/unexplained.ts";

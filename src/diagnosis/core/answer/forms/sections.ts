@@ -1,6 +1,6 @@
 /** Selects and numbers the problems and members that the terminal and the Markdown report show. */
-import { countOf } from "../../../../viewer/core/base/index.ts";
-import type { NextStep, Problem } from "../../../../viewer/core/protocol/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
+import type { NextStep, Problem } from "#viewer/core/protocol/index.ts";
 import type { Answer } from "../answer.ts";
 import { ledBy } from "../parts/groups-answer.ts";
 

@@ -1,6 +1,6 @@
 /** An answer as lines for a terminal. Sentences wrap; commands, links and places never do. */
-import { displayText, wrapWords } from "../../../../viewer/core/base/index.ts";
-import type { Evidence, NextStep } from "../../../../viewer/core/protocol/index.ts";
+import { displayText, wrapWords } from "#viewer/core/base/index.ts";
+import type { Evidence, NextStep } from "#viewer/core/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
 import type { AnswerParagraph } from "../parts/paragraphs.ts";

@@ -1,5 +1,5 @@
 /** Words the time to which an answer applies. */
-import { displayText, duration, formatWholeSeconds } from "../../../../viewer/core/base/index.ts";
+import { displayText, duration, formatWholeSeconds } from "#viewer/core/base/index.ts";
 import { isUndated } from "../../logs/index.ts";
 import { leadershipOf } from "../final-situation.ts";
 import type { Report } from "../report.ts";

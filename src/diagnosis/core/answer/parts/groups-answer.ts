@@ -1,5 +1,5 @@
 /** The answer for all Raft groups of a cluster at once. */
-import { capital, countOf, groupBy, listOf } from "../../../../viewer/core/base/index.ts";
+import { capital, countOf, groupBy, listOf } from "#viewer/core/base/index.ts";
 import {
   type AllGroups,
   type GroupChange,

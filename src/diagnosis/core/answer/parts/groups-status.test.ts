@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { etcdLines, historyOfStory } from "../../../../../tests/support/core/etcd-story.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
+import { etcdLines, historyOfStory } from "#tests/support/core/etcd-story.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import { type GroupChange, type GroupsHealth, statusAt } from "../../logs/index.ts";
 import { describeGroupsStatus } from "./groups-status.ts";
 

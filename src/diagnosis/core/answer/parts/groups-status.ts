@@ -1,14 +1,14 @@
 /** The status of a cluster with many Raft groups, in words. */
-import { capital, displayText, listOf, plural } from "../../../../viewer/core/base/index.ts";
+import { capital, displayText, listOf, plural } from "#viewer/core/base/index.ts";
 import { type AllGroups, type GroupsHealth, ENDS_TOO_SOON } from "../../logs/index.ts";
 import {
   type ClusterState,
   clausesOf,
   briefsOf,
   causesOf,
-} from "../../../../workbench/core/stream/analysis/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/stream/analysis/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 
 const METADATA_TROUBLES: Partial<Record<ClusterState, string>> = {
   split: "the metadata group has two leaders",

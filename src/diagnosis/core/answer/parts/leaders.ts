@@ -1,8 +1,8 @@
 /**
  * Words the list of leaders: one line for each leadership, and one more if nobody leads at the end.
  */
-import type { ReportedHealth } from "../../../../viewer/core/protocol/index.ts";
-import { displayText } from "../../../../viewer/core/base/index.ts";
+import type { ReportedHealth } from "#viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { type LogHistory, isUndated, between } from "../../logs/index.ts";
 import type { Report } from "../report.ts";
 

@@ -1,14 +1,14 @@
 /** Each member's state at the end, and its last sign of life. */
-import { compareNames } from "../../../../viewer/core/base/index.ts";
-import { memberState, problemsByMember } from "../../../../workbench/core/problems/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
+import { memberState, problemsByMember } from "#workbench/core/problems/index.ts";
 import {
   type ClusterNode,
   isTakingPart,
   showsMetadata,
   statusOf,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import { isUndated, possibleWriters } from "../../logs/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { Report } from "../report.ts";
 
 export interface AnswerMember {

@@ -1,5 +1,5 @@
 /** The history in words. Failed elections in a row are one paragraph, and so is a time of churn. */
-import { countOf, groupBy, listOf } from "../../../../viewer/core/base/index.ts";
+import { countOf, groupBy, listOf } from "#viewer/core/base/index.ts";
 import {
   type FailedRun,
   byFirstAttempt,
@@ -13,11 +13,8 @@ import {
   leadershipFrom,
   lastBy,
 } from "../../logs/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
-import {
-  winSentence,
-  CAUSE_UNKNOWN,
-} from "../../../../workbench/core/history/detect/incidents/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import { winSentence, CAUSE_UNKNOWN } from "#workbench/core/history/detect/incidents/index.ts";
 import type { Report, ReportElection, ReportEvent, Place } from "../report.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { timeOf } from "./status-phrases.ts";

@@ -1,5 +1,5 @@
 /** Formats references to log lines, and counts of lines. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { Place } from "../report.ts";
 import { fileName } from "../../logs/index.ts";
 

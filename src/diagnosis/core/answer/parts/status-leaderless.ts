@@ -1,17 +1,14 @@
 /** Words the status of a cluster that is known to have no leader. */
-import { countOf, listOf, plural } from "../../../../viewer/core/base/index.ts";
-import {
-  type Situation,
-  candidatesText,
-} from "../../../../workbench/core/stream/analysis/index.ts";
+import { countOf, listOf, plural } from "#viewer/core/base/index.ts";
+import { type Situation, candidatesText } from "#workbench/core/stream/analysis/index.ts";
 import {
   isCutOff,
   majorityOf,
   mayHaveUnseenMajority,
   needsEveryMember,
   seesOnlyMinority,
-} from "../../../../viewer/core/cluster/index.ts";
-import { originTraits } from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import type { FinalSituation } from "../final-situation.ts";
 import type { Report } from "../report.ts";
 import { begun, sinceText } from "./status-phrases.ts";

@@ -1,6 +1,6 @@
 /** The phrases that the sentences of several states share. */
-import { capital, displayText } from "../../../../viewer/core/base/index.ts";
-import { THIS_MEMBER } from "../../../../workbench/core/problems/index.ts";
+import { capital, displayText } from "#viewer/core/base/index.ts";
+import { THIS_MEMBER } from "#workbench/core/problems/index.ts";
 import { isUndated } from "../../logs/index.ts";
 import type { Report } from "../report.ts";
 

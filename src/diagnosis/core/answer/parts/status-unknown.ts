@@ -1,6 +1,6 @@
 /** Words the status if the source shows too little, and says what would show more. */
-import { countOf, displayText, listOf, plural } from "../../../../viewer/core/base/index.ts";
-import { mayHaveUnseenMajority } from "../../../../viewer/core/cluster/index.ts";
+import { countOf, displayText, listOf, plural } from "#viewer/core/base/index.ts";
+import { mayHaveUnseenMajority } from "#viewer/core/cluster/index.ts";
 import { type LogHistory, NOTICE_MS, possibleWriters } from "../../logs/index.ts";
 import { type FinalSituation, hasOneMember } from "../final-situation.ts";
 import type { Report } from "../report.ts";

@@ -1,7 +1,7 @@
 /** The first line of an answer, which words the final situation: whether the cluster works. */
-import { compareNames } from "../../../../viewer/core/base/index.ts";
-import type { ClusterState } from "../../../../workbench/core/stream/analysis/index.ts";
-import type { ReportedHealth } from "../../../../viewer/core/protocol/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
+import type { ClusterState } from "#workbench/core/stream/analysis/index.ts";
+import type { ReportedHealth } from "#viewer/core/protocol/index.ts";
 import { type FinalSituation, finalSituationOf, lacksOnlyMajority } from "../final-situation.ts";
 import type { Report } from "../report.ts";
 import { describeGroupsStatus } from "./groups-status.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { answerTo } from "../../../../../tests/support/server/paste-answer.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
+import { answerTo } from "#tests/support/server/paste-answer.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { answerOf } from "../answer.ts";
 import { RecordingHistory } from "../sources/recording-history.ts";
 import { reportOfRecording } from "../sources/recording-report.ts";

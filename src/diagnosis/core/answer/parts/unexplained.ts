@@ -1,7 +1,7 @@
 /**
  * For trouble without a recognised cause: lists the warnings near it, and says where to read on.
  */
-import { displayText, listOf, plural } from "../../../../viewer/core/base/index.ts";
+import { displayText, listOf, plural } from "#viewer/core/base/index.ts";
 import {
   type FrequentWarning,
   type LogHistory,

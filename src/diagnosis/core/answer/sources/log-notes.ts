@@ -1,5 +1,5 @@
 /** What a reader should know about logs: corrected clocks, other groups, unread lines. */
-import { countOf, displayText, listOf, plural } from "../../../../viewer/core/base/index.ts";
+import { countOf, displayText, listOf, plural } from "#viewer/core/base/index.ts";
 import {
   type LogHistory,
   type ReadLogs,

@@ -1,5 +1,5 @@
 /** Builds a report from the history of logs. */
-import { entryOf, mapSome } from "../../../../viewer/core/base/index.ts";
+import { entryOf, mapSome } from "#viewer/core/base/index.ts";
 import {
   type LogHistory,
   type LogStatus,

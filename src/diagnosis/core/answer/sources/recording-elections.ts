@@ -1,18 +1,14 @@
 /** Lists the elections in a recording: as its source explains them, or else as the page does. */
-import { type Instant, groupBy, instant } from "../../../../viewer/core/base/index.ts";
-import {
-  type Account,
-  type Election,
-  wasWatched,
-} from "../../../../workbench/core/history/explain/index.ts";
+import { type Instant, groupBy, instant } from "#viewer/core/base/index.ts";
+import { type Account, type Election, wasWatched } from "#workbench/core/history/explain/index.ts";
 import {
   CAUSE_UNKNOWN,
   type Leadership,
   kindOf,
-} from "../../../../workbench/core/history/detect/incidents/index.ts";
-import type { Setup } from "../../../../workbench/core/problems/index.ts";
-import { observedProblemOf } from "../../../../workbench/core/history/intake/index.ts";
-import { LATE_REPORT_MS, originTraits } from "../../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/history/detect/incidents/index.ts";
+import type { Setup } from "#workbench/core/problems/index.ts";
+import { observedProblemOf } from "#workbench/core/history/intake/index.ts";
+import { LATE_REPORT_MS, originTraits } from "#viewer/core/protocol/index.ts";
 import type { ReportElection } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 import { NOTICE_MS } from "../../logs/index.ts";

@@ -1,7 +1,7 @@
 /** Lists what happened to a recording's members, besides elections and problems. */
-import type { Account } from "../../../../workbench/core/history/explain/index.ts";
-import { describeAftermath } from "../../../../workbench/core/history/tell/cards/index.ts";
-import type { Incident } from "../../../../workbench/core/history/detect/incidents/index.ts";
+import type { Account } from "#workbench/core/history/explain/index.ts";
+import { describeAftermath } from "#workbench/core/history/tell/cards/index.ts";
+import type { Incident } from "#workbench/core/history/detect/incidents/index.ts";
 import type { ReportEvent } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 

@@ -1,16 +1,11 @@
 /** The problems of a recording: those that its source reports, and those that we find. */
-import { listOf, plural } from "../../../../viewer/core/base/index.ts";
-import { safeStep } from "../../../../workbench/core/problems/index.ts";
-import { problemSetupOf, streamProblems } from "../../../../workbench/core/history/intake/index.ts";
-import { isSettled } from "../../../../workbench/core/history/detect/incidents/index.ts";
-import { isMemberCode } from "../../../../workbench/core/history/detect/tracks/index.ts";
-import { isLearner } from "../../../../viewer/core/cluster/index.ts";
-import {
-  type Problem,
-  lastsAt,
-  originTraits,
-  repeats,
-} from "../../../../viewer/core/protocol/index.ts";
+import { listOf, plural } from "#viewer/core/base/index.ts";
+import { safeStep } from "#workbench/core/problems/index.ts";
+import { problemSetupOf, streamProblems } from "#workbench/core/history/intake/index.ts";
+import { isSettled } from "#workbench/core/history/detect/incidents/index.ts";
+import { isMemberCode } from "#workbench/core/history/detect/tracks/index.ts";
+import { isLearner } from "#viewer/core/cluster/index.ts";
+import { type Problem, lastsAt, originTraits, repeats } from "#viewer/core/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import { leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";

@@ -1,9 +1,6 @@
 /** Notes about replication: what was seen that is not a problem, and what could not be checked. */
-import { countOf, listOf, plural } from "../../../../viewer/core/base/index.ts";
-import {
-  type Remarks,
-  wordDoubt,
-} from "../../../../workbench/core/history/detect/findings/index.ts";
+import { countOf, listOf, plural } from "#viewer/core/base/index.ts";
+import { type Remarks, wordDoubt } from "#workbench/core/history/detect/findings/index.ts";
 
 type NameOf = (uuid: string) => string;
 

@@ -1,6 +1,6 @@
 /** Finds the cluster's current and past problems in a history. */
-import { during, extended, groupBy } from "../../../../viewer/core/base/index.ts";
-import { type ProblemFinding, KINDS } from "../../../../workbench/core/problems/index.ts";
+import { during, extended, groupBy } from "#viewer/core/base/index.ts";
+import { type ProblemFinding, KINDS } from "#workbench/core/problems/index.ts";
 import { LOOP_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
 import type { IndexedHistory } from "../history/history.ts";
 import { addReasons } from "./elections/reasons.ts";

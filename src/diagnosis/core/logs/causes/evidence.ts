@@ -1,10 +1,6 @@
 /** Picks the lines to show for a problem. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
-import {
-  type Evidence,
-  type Explanation,
-  ownLine,
-} from "../../../../viewer/core/protocol/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
+import { type Evidence, type Explanation, ownLine } from "#viewer/core/protocol/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import type { LogHistory, TimedSign } from "../history/log-history.ts";
 import { countIn } from "../history/links.ts";

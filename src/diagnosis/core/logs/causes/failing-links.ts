@@ -1,12 +1,12 @@
 /** Decides which member to blame for a failing link, since both ends complain about each other. */
-import { during, groupBy } from "../../../../viewer/core/base/index.ts";
+import { during, groupBy } from "#viewer/core/base/index.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, RETRY_MS, AT_ONCE_MS } from "../read/times.ts";
 import { lastBy } from "../history/fact-index.ts";
 import { lostPeers, isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { HowDown, TimedSign, Period, FailedLink } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
-import { sidesOf } from "../../../../workbench/core/stream/partitions/index.ts";
-import type { Sides } from "../../../../viewer/core/protocol/index.ts";
+import { sidesOf } from "#workbench/core/stream/partitions/index.ts";
+import type { Sides } from "#viewer/core/protocol/index.ts";
 
 /** A period in which a member was down, or was blamed for a failing link. */
 export interface UnreachablePeriod extends Period {

@@ -1,7 +1,7 @@
 /** Finds members that last logged having no leader. Rules 2 and 11: they rule out "Healthy". */
 import { countIn } from "../history/links.ts";
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import { type ProblemFinding, changeBy } from "../../../../workbench/core/problems/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { type ProblemFinding, changeBy } from "#workbench/core/problems/index.ts";
 import { between } from "../history/fact-index.ts";
 import type { LeaderlessView } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";

@@ -1,9 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  type StoryLine,
-  etcdLines,
-  historyOfStory,
-} from "../../../../../tests/support/core/etcd-story.ts";
+import { type StoryLine, etcdLines, historyOfStory } from "#tests/support/core/etcd-story.ts";
 import { diagnosisOf } from "./log-problems.ts";
 
 const { start, win, say } = etcdLines;

@@ -1,6 +1,6 @@
 /** Finds problems in the sequence of leaders: split brain, churn, and terms that start again. */
-import { during, mapSome } from "../../../../viewer/core/base/index.ts";
-import { type ProblemFinding, churnRuns } from "../../../../workbench/core/problems/index.ts";
+import { during, mapSome } from "#viewer/core/base/index.ts";
+import { type ProblemFinding, churnRuns } from "#workbench/core/problems/index.ts";
 import { NOTICED_MS, STARTING_MS, CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import type { CauseKind, LogLeadership, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";

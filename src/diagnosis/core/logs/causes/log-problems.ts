@@ -1,5 +1,5 @@
 /** Turns the findings from logs into worded problems, for both answers and recordings. */
-import { displayText, extended, listOf } from "../../../../viewer/core/base/index.ts";
+import { displayText, extended, listOf } from "#viewer/core/base/index.ts";
 import {
   type ProblemFinding,
   type Setup,
@@ -7,7 +7,7 @@ import {
   inAnswerOrder,
   problemOf,
   withQuotaEffects,
-} from "../../../../workbench/core/problems/index.ts";
+} from "#workbench/core/problems/index.ts";
 import type { Lookup } from "../history/lookup.ts";
 import { lastSignOf } from "../history/last-sign.ts";
 import type { LogDiagnosis, LogHistory } from "../history/log-history.ts";

@@ -1,10 +1,6 @@
 /** Finds when too few voters were left, or when members went on asking for votes in vain. */
-import { during } from "../../../../viewer/core/base/index.ts";
-import {
-  type ProblemFinding,
-  changeBetween,
-  changeBy,
-} from "../../../../workbench/core/problems/index.ts";
+import { during } from "#viewer/core/base/index.ts";
+import { type ProblemFinding, changeBetween, changeBy } from "#workbench/core/problems/index.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter, between } from "../history/fact-index.ts";
 import type { TimedSign, Attempt, LeaderlessView, Period, Voters } from "../history/log-history.ts";

@@ -1,5 +1,5 @@
 /** Separates other programs' warnings from the members' own, in a file that holds both. */
-import { entryOf } from "../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { LoggedFact } from "../read/log-fact.ts";
 import { stemOf } from "../read/warnings/fingerprints.ts";
 import type { ShapeTally } from "../read/warnings/warning-collector.ts";

@@ -1,14 +1,14 @@
 /** Finds which of the history's conditions are problems, and how bad. */
 import { countIn } from "../history/links.ts";
-import { type ProblemFinding, KINDS } from "../../../../workbench/core/problems/index.ts";
-import type { FailingLink } from "../../../../viewer/core/protocol/index.ts";
+import { type ProblemFinding, KINDS } from "#workbench/core/problems/index.ts";
+import type { FailingLink } from "#viewer/core/protocol/index.ts";
 import { isSameExit } from "../history/conditions/deaths.ts";
 import { wouldStateTrouble } from "../history/hints.ts";
 import { silenceTells } from "../place/coverage.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../read/times.ts";
 import { type Lookup, mayOutvote, unlessOngoing } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
-import { during } from "../../../../viewer/core/base/index.ts";
+import { during } from "#viewer/core/base/index.ts";
 import type { BlamedSign, Condition } from "../history/log-history.ts";
 
 /** A line that only suggests slowness must appear in this many different seconds to count. */

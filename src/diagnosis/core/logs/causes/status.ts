@@ -6,9 +6,9 @@ import {
   assessGroupHealth,
   type Situation,
   assessSituation,
-} from "../../../../workbench/core/stream/analysis/index.ts";
-import { type Cluster, lacksLog, isTakingPart } from "../../../../viewer/core/cluster/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/stream/analysis/index.ts";
+import { type Cluster, lacksLog, isTakingPart } from "#viewer/core/cluster/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { censusAt, isDownOrBooting } from "../history/census.ts";
 import {
   type AllGroups,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { etcdLines, historyOfStory } from "../../../../../tests/support/core/etcd-story.ts";
+import { etcdLines, historyOfStory } from "#tests/support/core/etcd-story.ts";
 import { diagnosisOf } from "./log-problems.ts";
 
 const { start, win, follow, lose, miss, say } = etcdLines;

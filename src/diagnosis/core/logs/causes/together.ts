@@ -1,10 +1,6 @@
 /** Merges findings that are caused by the same fault. */
-import { compareNames, during, groupBy } from "../../../../viewer/core/base/index.ts";
-import {
-  type ProblemFinding,
-  changeBy,
-  sumOfComplaints,
-} from "../../../../workbench/core/problems/index.ts";
+import { compareNames, during, groupBy } from "#viewer/core/base/index.ts";
+import { type ProblemFinding, changeBy, sumOfComplaints } from "#workbench/core/problems/index.ts";
 import { NOTICED_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { countIn, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { TimedSign } from "../history/log-history.ts";

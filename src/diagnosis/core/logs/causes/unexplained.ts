@@ -1,13 +1,13 @@
 /**
  * Finds trouble that no problem explains, and the warnings near it, which need not be its cause.
  */
-import { groupBy, during } from "../../../../viewer/core/base/index.ts";
+import { groupBy, during } from "#viewer/core/base/index.ts";
 import { type LogHistory, type TimeSpan, latestEnd, mayHaveLedOn } from "../history/log-history.ts";
 import { silenceTells } from "../place/coverage.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../read/times.ts";
 import type { WarningLine } from "../read/warnings/warning-line.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { type MemberLines, outsidersIn } from "./outsiders.ts";
 
 /** A group of similar warnings. Its place is that of the first one in the requested time span. */

@@ -1,12 +1,12 @@
 /** Finds the members that were down or out of reach. */
-import { during, groupBy } from "../../../../viewer/core/base/index.ts";
+import { during, groupBy } from "#viewer/core/base/index.ts";
 import {
   type ProblemFinding,
   changeBetween,
   changeBy,
   sumOfComplaints,
-} from "../../../../workbench/core/problems/index.ts";
-import type { FailingLink } from "../../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/problems/index.ts";
+import type { FailingLink } from "#viewer/core/protocol/index.ts";
 import { between, firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { type Lookup, mayOutvote, unlessOngoing } from "../history/lookup.ts";

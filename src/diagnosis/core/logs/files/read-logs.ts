@@ -1,12 +1,12 @@
 /** Feeds opened files to the log reader, and words the error for files without Raft lines. */
-import { countOf, joinBytes } from "../../../../viewer/core/base/index.ts";
+import { countOf, joinBytes } from "#viewer/core/base/index.ts";
 import {
   InputError,
   type NamedBytes,
   InputNotes,
   textsIn,
   bundleWeightOf,
-} from "../../../../workbench/core/inputs/index.ts";
+} from "#workbench/core/inputs/index.ts";
 import { exceededLimit } from "../place/members/cluster-limits.ts";
 import { rotationsOf } from "../read/later-files.ts";
 import { LogReader, type ReadLogs } from "../read/log-reader.ts";

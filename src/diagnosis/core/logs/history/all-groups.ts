@@ -1,9 +1,9 @@
 /** Who leads each of a cluster's many Raft groups over time, and tallies of that at any instant. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
-import type { GroupNoun } from "../../../../workbench/core/problems/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
+import type { GroupNoun } from "#workbench/core/problems/index.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
-import type { LastSign, Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { LastSign, Problem } from "#viewer/core/protocol/index.ts";
 import { firstFrom, justAfter } from "./fact-index.ts";
 
 /** A line in which a server reports that a group has no majority. */

@@ -1,10 +1,10 @@
 /** Lists every attempt to get elected, with its outcome, and the runs of those that failed. */
-import { entryOf, groupBy } from "../../../../viewer/core/base/index.ts";
+import { entryOf, groupBy } from "#viewer/core/base/index.ts";
 import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { candidateIn } from "./elections.ts";
 import { firstLeadershipFrom, timeAfter } from "./fact-index.ts";
 import type { Attempt, LogHistory, MemberEvent, LogLeadership, TimedFact } from "./log-history.ts";

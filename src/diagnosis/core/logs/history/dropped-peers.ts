@@ -1,5 +1,5 @@
 /** Finds the peers that a leader could not reach, and then left out of its member list. */
-import { entryOf, groupBy } from "../../../../viewer/core/base/index.ts";
+import { entryOf, groupBy } from "#viewer/core/base/index.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import { RETRY_MS } from "../read/times.ts";
 import type { Period, TimedFact, TimedSign } from "./log-history.ts";

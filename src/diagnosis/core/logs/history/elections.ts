@@ -6,7 +6,7 @@
  * is paired with the leadership that follows it. If only the win is logged, that alone counts as an
  * election. Numbered rules are those of docs/reference/diagnosis-rules.md.
  */
-import { entryOf, groupBy, only } from "../../../../viewer/core/base/index.ts";
+import { entryOf, groupBy, only } from "#viewer/core/base/index.ts";
 import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { AT_ONCE_MS, CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, SETTLE_MS } from "../read/times.ts";

@@ -1,5 +1,5 @@
 /** An index for finding facts quickly by member and time, and searches in lists sorted by time. */
-import { entryOf, firstIndexWhere, groupBy } from "../../../../viewer/core/base/index.ts";
+import { entryOf, firstIndexWhere, groupBy } from "#viewer/core/base/index.ts";
 import type { LogMember, TimedFact } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import type { KeptFact, Trouble } from "../read/log-fact.ts";

@@ -1,5 +1,5 @@
 /** Finds reasons not to call a cluster healthy, although it has a leader and no known problem. */
-import { capital, displayText } from "../../../../viewer/core/base/index.ts";
+import { capital, displayText } from "#viewer/core/base/index.ts";
 import { writerOf } from "../read/fact-log.ts";
 import { doubtOfSearch } from "../read/filtered-lines.ts";
 import type { ReadLogs } from "../read/log-reader.ts";

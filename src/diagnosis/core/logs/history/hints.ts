@@ -1,6 +1,6 @@
 /** Decides which signs are strong enough to draw conclusions from. */
-import { mapSome, only } from "../../../../viewer/core/base/index.ts";
-import { KINDS, type ProblemKind } from "../../../../workbench/core/problems/index.ts";
+import { mapSome, only } from "#viewer/core/base/index.ts";
+import { KINDS, type ProblemKind } from "#workbench/core/problems/index.ts";
 import type { Coverage } from "../place/coverage.ts";
 import { type Sign, isHint } from "../read/sign.ts";
 import { QUIET_MS } from "../read/times.ts";

@@ -1,5 +1,5 @@
 /** Works out from the facts in logs who led when, and how each leader was elected. */
-import { extended, only } from "../../../../viewer/core/base/index.ts";
+import { extended, only } from "#viewer/core/base/index.ts";
 import { coverageOf } from "../place/coverage.ts";
 import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
 import { endsOf } from "../place/member-ends.ts";

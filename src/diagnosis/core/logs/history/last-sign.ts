@@ -1,6 +1,6 @@
 /** Finds a member's last sign of life. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
-import type { LastSign } from "../../../../viewer/core/protocol/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
+import type { LastSign } from "#viewer/core/protocol/index.ts";
 import type { Lookup } from "./lookup.ts";
 import { NOTICE_MS } from "../read/times.ts";
 

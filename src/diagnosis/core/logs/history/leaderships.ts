@@ -2,7 +2,7 @@
  * Works out who led from when to when, from the leaders' own logs and those of the others. It does
  * not rely on Raft's guarantees: terms can be reset, and a forced cluster has its own leader.
  */
-import { only } from "../../../../viewer/core/base/index.ts";
+import { only } from "#viewer/core/base/index.ts";
 import { type LogMember, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { startsUp } from "../read/log-fact.ts";

@@ -1,6 +1,6 @@
 /** Works out which links between members failed, and when. Members are identified by name. */
-import { entryOf, groupBy } from "../../../../viewer/core/base/index.ts";
-import { changeBetween, changeBy } from "../../../../workbench/core/problems/index.ts";
+import { entryOf, groupBy } from "#viewer/core/base/index.ts";
+import { changeBetween, changeBy } from "#workbench/core/problems/index.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { saidOf } from "../read/records/wording.ts";
 import { isProbable } from "../read/sign.ts";

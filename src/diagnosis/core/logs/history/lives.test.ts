@@ -4,7 +4,7 @@ import {
   createSources,
   named,
   secondOf,
-} from "../../../../../tests/support/core/log-facts-fixture.ts";
+} from "#tests/support/core/log-facts-fixture.ts";
 
 const SEALED = { type: "trouble", trouble: "sealed" } as const;
 const SHUTDOWN = { type: "trouble", trouble: "shutdown" } as const;

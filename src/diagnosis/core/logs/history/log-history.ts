@@ -1,6 +1,6 @@
 /** The history in a cluster's logs: who led when, and how each leader was elected. */
-import { firstIndexWhere, mapSome } from "../../../../viewer/core/base/index.ts";
-import type { Basis, ProblemKind, When } from "../../../../workbench/core/problems/index.ts";
+import { firstIndexWhere, mapSome } from "#viewer/core/base/index.ts";
+import type { Basis, ProblemKind, When } from "#workbench/core/problems/index.ts";
 import type { Coverage } from "../place/coverage.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
 import type { LogMember, TimedFact } from "../place/members/members.ts";
@@ -8,7 +8,7 @@ import type { LogRole } from "../read/log-fact.ts";
 import type { LeaderSource } from "../read/leader-source.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import type { TimedSign } from "../read/records/sign-record.ts";
-import type { LastSign, LinkFault, Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { LastSign, LinkFault, Problem } from "#viewer/core/protocol/index.ts";
 import type { AllGroups } from "./all-groups.ts";
 
 export type { TimedFact, TimedSign };

@@ -1,5 +1,5 @@
 /** Looks up in a history who led at a time, and when a member next started or was heard. */
-import { entryOf, firstIndexWhere, groupBy, only } from "../../../../viewer/core/base/index.ts";
+import { entryOf, firstIndexWhere, groupBy, only } from "#viewer/core/base/index.ts";
 import { timeRangeAt } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { PerMember } from "../place/members/per-member.ts";

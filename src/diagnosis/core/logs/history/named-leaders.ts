@@ -1,5 +1,5 @@
 /** Finds leaders that log lines mention in passing, when the logs don't show their election. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import { CLOCK_ERROR_MS, RETRY_MS } from "../read/times.ts";
 import { placeOf } from "./events.ts";
 import { firstFrom, firstLeadershipFrom } from "./fact-index.ts";

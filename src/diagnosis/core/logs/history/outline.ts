@@ -1,5 +1,5 @@
 /** Summarises a history's facts and signs, so that the answer doesn't need to read them itself. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { LogHistory } from "./log-history.ts";
 
 export type LogOutline = ReturnType<typeof outlineOf>;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Step, createSources } from "../../../../../tests/support/core/log-facts-fixture.ts";
+import { type Step, createSources } from "#tests/support/core/log-facts-fixture.ts";
 import type { LogFact } from "../read/log-fact.ts";
 
 const list = (...names: string[]): LogFact => ({ type: "members", names, learners: [] });

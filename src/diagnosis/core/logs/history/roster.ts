@@ -1,5 +1,5 @@
 /** Tracks who is a member of the cluster, and who has a vote. */
-import { groupBy, only } from "../../../../viewer/core/base/index.ts";
+import { groupBy, only } from "#viewer/core/base/index.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
 import { type LogMember, type LogMembers, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";

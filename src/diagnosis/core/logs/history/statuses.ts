@@ -2,7 +2,7 @@
  * Works out each member's status over time. A member is up only if it recently logged something or
  * another member heard from it. Activity in the other logs alone says nothing about it.
  */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { LogMember } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { type LogRole, startsUp } from "../read/log-fact.ts";

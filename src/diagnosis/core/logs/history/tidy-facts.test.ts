@@ -1,9 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  type Step,
-  createSources,
-  secondOf,
-} from "../../../../../tests/support/core/log-facts-fixture.ts";
+import { type Step, createSources, secondOf } from "#tests/support/core/log-facts-fixture.ts";
 import type { Habits } from "../read/log-fact.ts";
 import { tidyFacts } from "./tidy-facts.ts";
 

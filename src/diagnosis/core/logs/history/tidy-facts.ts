@@ -1,5 +1,5 @@
 /** Corrects facts that mean something else in the context of the lines around them. */
-import { groupBy, mapSome } from "../../../../viewer/core/base/index.ts";
+import { groupBy, mapSome } from "#viewer/core/base/index.ts";
 import { addressBook } from "../place/members/addresses.ts";
 import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";

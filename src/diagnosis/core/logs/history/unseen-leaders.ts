@@ -1,5 +1,5 @@
 /** Finds the times in which the cluster had a leader whose win is not in the logs. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
 import { between } from "./fact-index.ts";
 import { lastEnd, overlapping } from "./links.ts";

@@ -1,5 +1,5 @@
 /** Tracks the periods in which each member, according to its own log, had no leader. */
-import { during } from "../../../../viewer/core/base/index.ts";
+import { during } from "#viewer/core/base/index.ts";
 import { othersIn } from "../place/members/members.ts";
 import type { LogRole } from "../read/log-fact.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";

@@ -8,7 +8,7 @@ import type {
   Message,
   Origin,
   Problem,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { analyse, hasRoles, diagnosed, worstClusterIn } from "../analyse.ts";
 import { explanationsOf } from "../recording/explanations.ts";
 import { type LogHistory, historyEnd, firstChangeAfter } from "../history/log-history.ts";

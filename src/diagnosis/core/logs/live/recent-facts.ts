@@ -2,8 +2,8 @@
  * Keeps only what the newest lines of growing logs need: the recent facts, and of the older ones
  * each Raft group's last state. A new line then costs the same however long the logs are.
  */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { clockOffsetAt } from "../place/clocks/clocks.ts";
 import { factRecord } from "../read/records/fact-record.ts";
 import { timed } from "../place/clocks/one-clock.ts";

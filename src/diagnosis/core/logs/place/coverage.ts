@@ -1,5 +1,5 @@
 /** Works out which periods each member's log covers, and so whether its silence means anything. */
-import { firstIndexWhere, groupBy } from "../../../../viewer/core/base/index.ts";
+import { firstIndexWhere, groupBy } from "#viewer/core/base/index.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { NOTICE_MS } from "../read/times.ts";
 import type { Clocks } from "./clocks/clocks.ts";

@@ -1,5 +1,5 @@
 /** The result of the stage `place`: who wrote each line, and when. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { Habits } from "../read/log-fact.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { logHabitsOf } from "../read/systems/index.ts";

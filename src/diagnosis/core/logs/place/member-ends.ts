@@ -1,5 +1,5 @@
 /** Finds when each member last wrote a line, including lines that aren't about Raft. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import { isAfterJump } from "../read/clock-watch.ts";
 import { type Clocks, clockOffsetAt } from "./clocks/clocks.ts";
 import { writerOf } from "../read/fact-log.ts";

@@ -1,5 +1,5 @@
 /** Tells apart the Raft groups in logs: of several systems, clusters, streams or queues. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import { oldestFirst } from "../read/forms/oldest-first.ts";
 import { groupSegments, segmentsOf } from "../read/records/segments.ts";
 import { MembersLogs } from "../read/members-logs.ts";

@@ -1,12 +1,6 @@
 /** Finds who wrote each sign and whom it is about, and puts it on the clock of the history. */
-import {
-  entryOf,
-  firstIndexWhere,
-  groupBy,
-  mapSome,
-  only,
-} from "../../../../viewer/core/base/index.ts";
-import { KINDS, type MemberSettings } from "../../../../workbench/core/problems/index.ts";
+import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "#viewer/core/base/index.ts";
+import { KINDS, type MemberSettings } from "#workbench/core/problems/index.ts";
 import { writerOf } from "../read/fact-log.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";

@@ -2,7 +2,7 @@
  * Finds the lines of metadata stores that nobody uses. From 3.13 on, each RabbitMQ node starts a
  * store and elects itself in it, even if the cluster keeps its metadata in Mnesia, without Raft.
  */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import { factRecord } from "../read/records/fact-record.ts";
 import { systemNamed } from "../read/systems/index.ts";

@@ -2,7 +2,7 @@
  * Completes a log line with what other lines of its file show: the year, the time zone, and the
  * label that names the writer.
  */
-import { groupBy, median, entryOf } from "../../../../viewer/core/base/index.ts";
+import { groupBy, median, entryOf } from "#viewer/core/base/index.ts";
 import { type LogTime, ZONE_LIMIT_MS, offsetIn, writeLogTime } from "./log-time.ts";
 import type { LineBlock } from "./search/line-block.ts";
 import { timestampAt } from "./wrappers/timestamps.ts";

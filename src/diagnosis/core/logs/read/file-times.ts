@@ -1,5 +1,5 @@
 /** Sums up the timestamps of each file: when it begins and ends, and how its lines are ordered. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import { type FactLog, writerOf } from "./fact-log.ts";
 import type { LineOrder } from "./forms/line-order.ts";
 import type { LogEdges } from "./log-edges.ts";

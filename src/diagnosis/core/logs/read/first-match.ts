@@ -2,7 +2,7 @@
  * Finds the first pattern in a table that matches a message. Results are cached, because an outage
  * repeats a few messages very often.
  */
-import { copyString, memoizeWeak } from "../../../../viewer/core/base/index.ts";
+import { copyString, memoizeWeak } from "#viewer/core/base/index.ts";
 import { sharedName } from "./records/shared-names.ts";
 
 interface Row {

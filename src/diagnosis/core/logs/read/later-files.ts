@@ -2,7 +2,7 @@
  * Continues a member's log with its later rotated files, which have no facts. After a quiet hour,
  * Kafka's `server.log` has only routine lines, and the election is in `server.log.2026-03-03-08`.
  */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { SectionTimes } from "./file-times.ts";
 import { logsAmong } from "./rotation-names.ts";
 import { JUMP_MS } from "./times.ts";

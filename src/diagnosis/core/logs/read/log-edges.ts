@@ -1,5 +1,5 @@
 /** Finds when a log begins and when each of its writers last wrote, counting every line. */
-import { joinBytes } from "../../../../viewer/core/base/index.ts";
+import { joinBytes } from "#viewer/core/base/index.ts";
 import { type TimeJump, isNewestFirst } from "./clock-watch.ts";
 import type { FileContext, LinesAround } from "./file-context.ts";
 import { type LastLine, LatestLines, keyOf } from "./forms/latest-lines.ts";

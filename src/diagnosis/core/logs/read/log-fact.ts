@@ -2,8 +2,8 @@
  * The facts about Raft that a log line can state, and the description of a system that logs them.
  * The *writer* is the member that logged the line. Members are named as the line names them.
  */
-import type { JsonObject } from "../../../../viewer/core/base/index.ts";
-import type { Program, Setup } from "../../../../workbench/core/problems/index.ts";
+import type { JsonObject } from "#viewer/core/base/index.ts";
+import type { Program, Setup } from "#workbench/core/problems/index.ts";
 import type { LogTime } from "./log-time.ts";
 import type { Sign, SignPattern } from "./sign.ts";
 

@@ -30,7 +30,7 @@ import { SYSTEMS } from "./systems/index.ts";
 import { type Unread, UnreadLines } from "./unread-lines.ts";
 import { type ShapeTally, WarningCollector } from "./warnings/warning-collector.ts";
 import { GREP } from "./wrappers/unwrap.ts";
-import { entryOf } from "../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 
 export type { LinePlace, LoggedFact };
 

@@ -9,7 +9,7 @@ import {
   memoizeWeak,
   rewriteJson,
   type JsonObject,
-} from "../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 
 interface LineContent {
   /** The message alone, without time, level and module. */

@@ -1,5 +1,5 @@
 /** Tells the logs of a cluster's members from the other files of a folder or an archive. */
-import { entryOf } from "../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { LoggedFact } from "./log-fact.ts";
 import { MARK, LineBlock, systemsMarked, wordSearch } from "./search/line-block.ts";
 import { RAFT_ONLY_WORDS } from "./search/raft-words.ts";

@@ -16,7 +16,7 @@ import {
   writerAmong,
   writerKeyIn,
 } from "./wrappers/writer-labels.ts";
-import { only, parseJson } from "../../../../viewer/core/base/index.ts";
+import { only, parseJson } from "#viewer/core/base/index.ts";
 import type { Statement } from "./search/statement.ts";
 
 const OF_LEADING = /^[a-z ,]{0,80}\b(?:leader(?:ship)?|quorum|election)\b/i;

@@ -2,7 +2,7 @@
  * Which product wrote a log. Consul, Nomad and Vault share a library, and often their machines, but
  * never a cluster.
  */
-import type { MemberSettings } from "../../../../workbench/core/problems/index.ts";
+import type { MemberSettings } from "#workbench/core/problems/index.ts";
 import type { LoggedFact, Product } from "./log-fact.ts";
 import { textOf } from "./records/wording.ts";
 import { withTextModules } from "./systems/hashicorp/json-fields.ts";

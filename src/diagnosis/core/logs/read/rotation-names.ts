@@ -1,5 +1,5 @@
 /** Groups a folder's files into logs by their names, and orders each log's rotated files. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 
 /** The endings of compressed files, including `.tmp`, into which kubelet compresses. */
 const COMPRESSED = /\.(?:gz|xz|bz2|zst|tmp)$/;

@@ -7,8 +7,8 @@ import type {
   MemberSettings,
   Particulars,
   ProblemKind,
-} from "../../../../workbench/core/problems/index.ts";
-import type { LinkFault } from "../../../../viewer/core/protocol/index.ts";
+} from "#workbench/core/problems/index.ts";
+import type { LinkFault } from "#viewer/core/protocol/index.ts";
 
 export interface Sign extends Particulars {
   /**

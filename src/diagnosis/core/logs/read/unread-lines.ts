@@ -2,14 +2,8 @@
 import { shortened } from "./signs/sign-log.ts";
 import { unwrap } from "./wrappers/unwrap.ts";
 import { withoutRecord } from "./wrappers/cut-record.ts";
-import { ownLine } from "../../../../viewer/core/protocol/index.ts";
-import {
-  countOf,
-  displayText,
-  entryOf,
-  groupBy,
-  listOf,
-} from "../../../../viewer/core/base/index.ts";
+import { ownLine } from "#viewer/core/protocol/index.ts";
+import { countOf, displayText, entryOf, groupBy, listOf } from "#viewer/core/base/index.ts";
 import { RAFT_ONLY_WORDS } from "./search/raft-words.ts";
 import type { LinePlace } from "./log-fact.ts";
 

@@ -1,5 +1,5 @@
 /** The result of stripping a log line's wrappers, and helpers for building it. */
-import type { JsonObject } from "../../../../viewer/core/base/index.ts";
+import type { JsonObject } from "#viewer/core/base/index.ts";
 import type { Repeat, Statement } from "./search/statement.ts";
 import { type LogTime, ZONE_LIMIT_MS, nearestZone } from "./log-time.ts";
 import type { Label } from "./wrappers/records.ts";

@@ -1,6 +1,6 @@
 /** Explains a history's elections and members, in a form that messages carry to other pages. */
-import { extended, groupBy } from "../../../../viewer/core/base/index.ts";
-import type { Explanation } from "../../../../viewer/core/protocol/index.ts";
+import { extended, groupBy } from "#viewer/core/base/index.ts";
+import type { Explanation } from "#viewer/core/protocol/index.ts";
 import { withoutRepeats } from "../history/elections.ts";
 import { firstLeadershipFrom, firstFrom, justAfter } from "../history/fact-index.ts";
 import type {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { historyOf } from "../analyse.ts";
 import { recordingText } from "./history-recording.ts";
 import { LogReader } from "../read/log-reader.ts";
-import { parseRecording } from "../../../../../tests/support/core/parse-recording.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 
 test("a recording lasts until the logs end, though they say nothing of Raft any more", () => {
   const reader = new LogReader(2026);

@@ -1,16 +1,8 @@
 /** The history of a cluster as a recording, which the page opens. */
-import { countOf, instant, parseJson, shortNames } from "../../../../viewer/core/base/index.ts";
-import { snapshotOf } from "../../../../viewer/core/cluster/index.ts";
-import {
-  type Problem,
-  type ReportedHealth,
-  encode,
-} from "../../../../viewer/core/protocol/index.ts";
-import {
-  LINE,
-  createLineWriter,
-  headerLine,
-} from "../../../../workbench/core/stream/recording/index.ts";
+import { countOf, instant, parseJson, shortNames } from "#viewer/core/base/index.ts";
+import { snapshotOf } from "#viewer/core/cluster/index.ts";
+import { type Problem, type ReportedHealth, encode } from "#viewer/core/protocol/index.ts";
+import { LINE, createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
 import { stepsBackNotes } from "../place/clocks/steps-back.ts";
 import { explained, explanationsOf } from "./explanations.ts";
 import { censusAt } from "../history/census.ts";

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, apply, openDraft } from "../../../../viewer/core/cluster/index.ts";
-import { decode, readExplanation } from "../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, apply, openDraft } from "#viewer/core/cluster/index.ts";
+import { decode, readExplanation } from "#viewer/core/protocol/index.ts";
 import { LogReader, type ReadLogs, historyOf, recordingText } from "../index.ts";
 import { explanationsOf } from "./explanations.ts";
 import { messagesOf } from "./to-recording.ts";
-import { parseRecording } from "../../../../../tests/support/core/parse-recording.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
 
 const SAMPLES = new URL("../../../../../tests/fixtures/logs/etcd-3.5-json/", import.meta.url);
 

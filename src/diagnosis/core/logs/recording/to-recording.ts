@@ -1,5 +1,5 @@
 /** Turns a history from logs into messages, as an exporter would have sent them. */
-import type { Message, Origin } from "../../../../viewer/core/protocol/index.ts";
+import type { Message, Origin } from "#viewer/core/protocol/index.ts";
 import {
   type LogHistory,
   type TimedFact,

@@ -1,9 +1,6 @@
 /** When the arrows of traffic that has stopped fade, and that those of traffic that goes on don't. */
 import { expect, it } from "vitest";
-import {
-  arrowsOf,
-  createPictureFixture,
-} from "../../../../../tests/support/core/picture-fixture.ts";
+import { arrowsOf, createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import { randomFrom } from "../../base/index.ts";
 import { createSceneComposer } from "../scene/index.ts";
 

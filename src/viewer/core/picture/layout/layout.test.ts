@@ -10,7 +10,7 @@ import {
   settle,
   settled,
   stateOf,
-} from "../../../../../tests/support/core/layout-fixture.ts";
+} from "#tests/support/core/layout-fixture.ts";
 import { createLayout } from "./layout.ts";
 import { memberLinks } from "./member-links.ts";
 

@@ -10,7 +10,7 @@ import {
   settle,
   settled,
   stateOf,
-} from "../../../../../tests/support/core/layout-fixture.ts";
+} from "#tests/support/core/layout-fixture.ts";
 import { type Layout, createLayout } from "./layout.ts";
 import { offsetAlong } from "./ring-cut.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import type { ClientRequest } from "../../protocol/index.ts";
 import { overlap, textWidth } from "../labels/index.ts";
 import { clientBoxes } from "./client-box.ts";

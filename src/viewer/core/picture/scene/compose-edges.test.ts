@@ -1,8 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  createPictureFixture,
-  edgesOf,
-} from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture, edgesOf } from "#tests/support/core/picture-fixture.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 
 const SIXTEEN = "abcdefghijklmnop".split("");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 
 const FIVE = ["a", "b", "c", "d", "e"];
 type Fixture = ReturnType<typeof createPictureFixture>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import { NODE_FLAG } from "./scene.ts";
 

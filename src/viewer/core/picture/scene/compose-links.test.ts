@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import type { Partition } from "../overlays/index.ts";
 import { restingLinks, springsOf } from "./compose-links.ts";
 import { createSceneComposer } from "./compose-scene.ts";

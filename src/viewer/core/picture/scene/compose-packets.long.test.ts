@@ -2,10 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
 import { MAX_PACKETS } from "./packets-in-flight.ts";
-import {
-  createPictureFixture,
-  packetsOf,
-} from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture, packetsOf } from "#tests/support/core/picture-fixture.ts";
 import type { Scene } from "./scene.ts";
 
 /** Two nodes, so that the way between them is level: from the left one to the right one or back. */

@@ -1,6 +1,6 @@
 /** The rings of votes, and the labels that must stay as they are while the roles change. */
 import { assert, expect, test } from "vitest";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import type { Size } from "../../base/index.ts";
 import type { VoteTally } from "../overlays/index.ts";
 import { svgFile } from "../pen/svg-pen.ts";

@@ -9,9 +9,9 @@ import {
   effectsOf,
   nodesOf,
   packetsOf,
-} from "../../../../../tests/support/core/picture-fixture.ts";
+} from "#tests/support/core/picture-fixture.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const FIVE = ["a", "b", "c", "d", "e"];
 const all = (scene: Scene) => ({

@@ -5,7 +5,7 @@ import {
   createPictureFixture,
   packetsOf,
   textsOf,
-} from "../../../../../tests/support/core/picture-fixture.ts";
+} from "#tests/support/core/picture-fixture.ts";
 import { touches } from "../arrows/index.ts";
 import { kindStyle, packetPath } from "../theme/index.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";

@@ -1,8 +1,5 @@
 import { expect, it } from "vitest";
-import {
-  createPictureFixture,
-  textsOf,
-} from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture, textsOf } from "#tests/support/core/picture-fixture.ts";
 import type { RaftFacts } from "../../protocol/index.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 

@@ -1,6 +1,6 @@
 /** Each stage size and number of nodes, with long names and troubles: nothing may cover anything. */
 import { expect, test } from "vitest";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../cluster/index.ts";
 import { createEventLog } from "../../event-log/index.ts";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { pointOn } from "../arrows/index.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import type { Flight } from "./flights.ts";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 
 /** Where a packet is by its flight alone. */
 function placeOf({ startsAt, durationMs, from, to, curve }: Flight, at: number) {

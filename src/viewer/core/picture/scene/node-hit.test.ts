@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
 import { nodeTowards, nodeUnder } from "./node-hit.ts";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import { createScene } from "./scene.ts";
 
 /** Five nodes on a ring: 0 at the top, then clockwise. */

@@ -1,11 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createSceneComposer } from "./compose-scene.ts";
-import {
-  createPictureFixture,
-  packetsOf,
-} from "../../../../../tests/support/core/picture-fixture.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { createPictureFixture, packetsOf } from "#tests/support/core/picture-fixture.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 /** A burst on one of the lanes, and how long it is until the next. */
 const burst = fc.record({

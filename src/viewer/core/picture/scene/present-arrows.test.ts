@@ -1,10 +1,6 @@
 /** An arrow tells of the present: a label or a cross leaves when what it stands for is over. */
 import { describe, expect, it } from "vitest";
-import {
-  arrowsOf,
-  createPictureFixture,
-  textsOf,
-} from "../../../../../tests/support/core/picture-fixture.ts";
+import { arrowsOf, createPictureFixture, textsOf } from "#tests/support/core/picture-fixture.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
 
 function cluster() {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
 import { createTransientEffects } from "./transient-effects.ts";
 

@@ -1,9 +1,9 @@
 /** Compares what other exporters report about the cluster; only for a live source. */
 import { type SubmitEvent, useEffect, useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { trimAddress } from "../../../../viewer/core/base/index.ts";
+import { trimAddress } from "#viewer/core/base/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
-import { hostAndPort, withoutToken } from "../../../../viewer/app/socket/index.ts";
+import { hostAndPort, withoutToken } from "#viewer/app/socket/index.ts";
 import { exportersText } from "./exporters.text.ts";
 import { ComparisonTable } from "./ComparisonTable.tsx";
 import { addExporter, setExporters, setOwnExporter, exporterChoice } from "./chosen-exporters.ts";

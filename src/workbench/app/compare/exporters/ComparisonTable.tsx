@@ -1,12 +1,12 @@
 /** The status of each node as each exporter reports it, with the differences. */
 import type { ReactNode } from "react";
-import { duration, since } from "../../../../viewer/core/base/index.ts";
+import { duration, since } from "#viewer/core/base/index.ts";
 import type {
   Difference,
   NodeComparison,
   ReportedStatus,
-} from "../../../core/history/tell/compare/index.ts";
-import { hostAndPort } from "../../../../viewer/app/socket/index.ts";
+} from "#workbench/core/history/tell/compare/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
 import { exportersText } from "./exporters.text.ts";
 import { Icon, IconButton, Observed, StatusGlyph } from "../../ui/controls/index.ts";
 import { removeExporter } from "./chosen-exporters.ts";

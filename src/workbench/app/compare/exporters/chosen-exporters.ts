@@ -3,9 +3,9 @@
  * comparison; the page connects to those of a link only after the viewer has agreed.
  */
 import { createStore } from "zustand/vanilla";
-import { type Result, fail, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import { readAddress, updateAddress } from "../../browser/index.ts";
-import { parseExporter, withoutToken } from "../../../../viewer/app/socket/index.ts";
+import { parseExporter, withoutToken } from "#viewer/app/socket/index.ts";
 
 interface ExporterChoice {
   /** The URLs of the exporters that are being compared. They may contain a secret token. */

@@ -1,5 +1,5 @@
 /** Texts of the comparison with other exporters. */
-import { type Duration, formatDuration } from "../../../../viewer/core/base/index.ts";
+import { type Duration, formatDuration } from "#viewer/core/base/index.ts";
 import { formatCount } from "../../store/format.text.ts";
 
 export const exportersText = {

@@ -5,15 +5,11 @@ import {
   type Sink,
   createServedEnvironment,
 } from "../../sources/index.ts";
-import { liveSource, type SourceStatus } from "../../../../viewer/app/socket/index.ts";
-import { type Instant, fail } from "../../../../viewer/core/base/index.ts";
-import { StreamState } from "../../../core/stream/stream-state/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import {
-  type Frame,
-  type DecodeError,
-  FrameDecoder,
-} from "../../../../viewer/core/protocol/index.ts";
+import { liveSource, type SourceStatus } from "#viewer/app/socket/index.ts";
+import { type Instant, fail } from "#viewer/core/base/index.ts";
+import { StreamState } from "#workbench/core/stream/stream-state/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import { type Frame, type DecodeError, FrameDecoder } from "#viewer/core/protocol/index.ts";
 import type { Connection } from "../../store/index.ts";
 import { describeConnection } from "../../ui/status/index.ts";
 

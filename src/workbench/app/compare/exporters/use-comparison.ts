@@ -1,13 +1,13 @@
 /** Compares the clusters of several exporters a few times a second. */
 import { useEffect, useMemo, useState } from "react";
-import { type Instant, START, instant } from "../../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import {
   type ClusterComparison,
   OngoingDifferences,
   compareClusters,
   hasCommonNodes,
-} from "../../../core/history/tell/compare/index.ts";
+} from "#workbench/core/history/tell/compare/index.ts";
 import { type OtherExporter, OtherExporters } from "./other-exporters.ts";
 import type { Connection, AppState } from "../../store/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";

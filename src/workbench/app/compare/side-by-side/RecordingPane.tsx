@@ -2,17 +2,17 @@
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/react/shallow";
-import { displayText, compareNames } from "../../../../viewer/core/base/index.ts";
-import type { Health } from "../../../core/stream/analysis/index.ts";
+import { displayText, compareNames } from "#viewer/core/base/index.ts";
+import type { Health } from "#workbench/core/stream/analysis/index.ts";
 import type { RecordingPair } from "./pair.ts";
 import { type PaneApp, instantFormat, type AppState } from "../../store/index.ts";
 import { outOfRangeText, sideBySideText } from "./side-by-side.text.ts";
 import { LoadingBar } from "../../files/LoadingBar.tsx";
 import { formatInstant, useAppStore } from "../../ui/page/index.ts";
-import { Graph } from "../../../../viewer/app/graph/index.ts";
+import { Graph } from "#viewer/app/graph/index.ts";
 import { Icon, IconButton, MarkedText } from "../../ui/controls/index.ts";
-import { type Cluster, nameOf } from "../../../../viewer/core/cluster/index.ts";
-import { nodeStatusText } from "../../../../viewer/core/picture/scene/index.ts";
+import { type Cluster, nameOf } from "#viewer/core/cluster/index.ts";
+import { nodeStatusText } from "#viewer/core/picture/scene/index.ts";
 import { useSelectionText } from "../../graph/use-selection-text.ts";
 import { leadershipSentence, describeHealth } from "../../ui/status/index.ts";
 

@@ -1,10 +1,10 @@
 /** The playback buttons, clock, keys and timeline that move both recordings together. */
 import { useCallback, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
-import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
-import { displayText, requireValue } from "../../../../viewer/core/base/index.ts";
-import { actionOf, shortcutOf } from "../../../../viewer/app/input/key-table.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
+import { displayText, requireValue } from "#viewer/core/base/index.ts";
+import { actionOf, shortcutOf } from "#viewer/app/input/key-table.ts";
 import { COMPARISON_KEYS, PLAYBACK_KEYS } from "../../keys/keys.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";

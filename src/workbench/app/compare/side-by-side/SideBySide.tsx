@@ -8,9 +8,9 @@ import {
   useMemo,
   useId,
 } from "react";
-import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
-import { actionOf } from "../../../../viewer/app/input/key-table.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { actionOf } from "#viewer/app/input/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
 import { RecordingPair } from "./pair.ts";
 import type { Actions, PaneApp } from "../../store/index.ts";
@@ -28,7 +28,7 @@ import { useStore } from "zustand";
 import { Icon, Observed, Button, IconButton } from "../../ui/controls/index.ts";
 import { RecordingChooser } from "./RecordingChooser.tsx";
 import { RecordingPane } from "./RecordingPane.tsx";
-import { alignmentText } from "../../../core/history/tell/compare/index.ts";
+import { alignmentText } from "#workbench/core/history/tell/compare/index.ts";
 import { HelpDialog } from "../../help/HelpDialog.tsx";
 import "./side.css";
 

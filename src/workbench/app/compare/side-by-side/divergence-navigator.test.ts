@@ -6,7 +6,7 @@ import {
   type RolesAt,
   recording,
   createPaneFixture,
-} from "../../../../../tests/support/app/pair-fixture.ts";
+} from "#tests/support/app/pair-fixture.ts";
 
 async function journalOf(roles: readonly RolesAt[]) {
   const session = await createPaneFixture().open(recording(NOON, roles));

@@ -2,16 +2,16 @@
  * Seeks to the next or previous divergence: an instant at which two recordings begin to differ or
  * to agree.
  */
-import { type Instant, firstIndexWhere } from "../../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import {
   type ComparedRecording,
   type Divergence,
   compareClusters,
   describeDivergence,
   DifferenceSearch,
-} from "../../../core/history/tell/compare/index.ts";
-import type { SourceStatus } from "../../../../viewer/app/socket/index.ts";
+} from "#workbench/core/history/tell/compare/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 
 export type DivergenceView =
   /** The recordings are being compared. `percent` is the progress, as a whole number. */

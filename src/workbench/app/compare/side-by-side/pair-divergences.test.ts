@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   NOON,
   type RolesAt,
@@ -9,7 +9,7 @@ import {
   createPaneFixture,
   FakeScheduler,
   FakeTicker,
-} from "../../../../../tests/support/app/pair-fixture.ts";
+} from "#tests/support/app/pair-fixture.ts";
 import { createTimeControls } from "../../timeline/transport/time-controls.ts";
 import { RecordingPair } from "./pair.ts";
 

@@ -1,6 +1,6 @@
 /** Two recordings of which one is still being read. */
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { RecordingPair } from "./pair.ts";
 import {
   FakeTicker,
@@ -11,7 +11,7 @@ import {
   createPaneFixture,
   createSlowRecording,
   stateOf,
-} from "../../../../../tests/support/app/pair-fixture.ts";
+} from "#tests/support/app/pair-fixture.ts";
 
 const L = "leader";
 const F = "follower";

@@ -1,5 +1,5 @@
 /** The state of two recordings side by side, for display. */
-import { type Instant, START } from "../../../../viewer/core/base/index.ts";
+import { type Instant, START } from "#viewer/core/base/index.ts";
 import {
   type Alignment,
   type LocatedInstant,
@@ -7,9 +7,9 @@ import {
   compareClusters,
   describeDifferences,
   hasCommonNodes,
-} from "../../../core/history/tell/compare/index.ts";
+} from "#workbench/core/history/tell/compare/index.ts";
 import type { DivergenceView } from "./divergence-navigator.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 
 export interface PairView {
   readonly at: Instant;

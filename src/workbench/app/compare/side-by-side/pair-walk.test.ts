@@ -1,13 +1,8 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { PastStreamState } from "../../../core/history/playhead/index.ts";
-import {
-  NOON,
-  type RolesAt,
-  openPair,
-  recording,
-} from "../../../../../tests/support/app/pair-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
+import { NOON, type RolesAt, openPair, recording } from "#tests/support/app/pair-fixture.ts";
 
 const L = "leader";
 const F = "follower";

@@ -1,12 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import {
-  NOON,
-  type RolesAt,
-  openPair,
-  recording,
-} from "../../../../../tests/support/app/pair-fixture.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { NOON, type RolesAt, openPair, recording } from "#tests/support/app/pair-fixture.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 /** To a hundredth of a millisecond. */
 const about = (value: number): unknown => expect.closeTo(value, 2);

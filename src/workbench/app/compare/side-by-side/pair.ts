@@ -3,10 +3,10 @@
  * and in the same animation frame, so the two can't drift apart.
  */
 import { createStore } from "zustand/vanilla";
-import { type Instant, clamp, instant } from "../../../../viewer/core/base/index.ts";
-import { type Alignment, alignmentOf } from "../../../core/history/tell/compare/index.ts";
-import type { SeekableRange, StepUnit } from "../../../core/history/playhead/index.ts";
-import { type Ticker, createTicker } from "../../../../viewer/app/graph/index.ts";
+import { type Instant, clamp, instant } from "#viewer/core/base/index.ts";
+import { type Alignment, alignmentOf } from "#workbench/core/history/tell/compare/index.ts";
+import type { SeekableRange, StepUnit } from "#workbench/core/history/playhead/index.ts";
+import { type Ticker, createTicker } from "#viewer/app/graph/index.ts";
 import { type PaneApp, type Session, type AppStore, createAppStore } from "../../store/index.ts";
 import { ClockPlayhead, hasDifference } from "../../playback/index.ts";
 import {

@@ -1,18 +1,18 @@
 /** Shows one of two recordings at the instant of their common clock; greyed outside its range. */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import {
   type RecordingSpan,
   type LocatedInstant,
   type ComparedRecording,
   locateInstant,
-} from "../../../core/history/tell/compare/index.ts";
+} from "#workbench/core/history/tell/compare/index.ts";
 import {
   type StepUnit,
   type SeekableRange,
   stepFrom,
-} from "../../../core/history/playhead/index.ts";
-import type { SourceStatus } from "../../../../viewer/app/socket/index.ts";
+} from "#workbench/core/history/playhead/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import {
   type Playhead,
   type Session,

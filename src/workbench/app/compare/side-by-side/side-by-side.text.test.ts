@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { locateInstant } from "../../../core/history/tell/compare/index.ts";
+import { locateInstant } from "#workbench/core/history/tell/compare/index.ts";
 import {
   outOfRangeText,
   searchProgressText,

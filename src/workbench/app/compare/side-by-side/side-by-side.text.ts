@@ -1,9 +1,9 @@
 /** Texts of two recordings side by side. */
-import { countOf, duration, formatDuration } from "../../../../viewer/core/base/index.ts";
+import { countOf, duration, formatDuration } from "#viewer/core/base/index.ts";
 import {
   DIVERGENCES_LIMIT,
   type LocatedInstant,
-} from "../../../core/history/tell/compare/index.ts";
+} from "#workbench/core/history/tell/compare/index.ts";
 import type { DivergenceView } from "./divergence-navigator.ts";
 import type { PairView } from "./pair-view.ts";
 

@@ -1,7 +1,7 @@
 /** Fetches a recording from a URL, and explains why that is impossible or failed. */
-import { type Result, fail, ok, displayText } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, ok, displayText } from "#viewer/core/base/index.ts";
 import { fetchFromServer, isServedFile } from "../../sources/index.ts";
-import { isUrl } from "../../../../viewer/app/socket/index.ts";
+import { isUrl } from "#viewer/app/socket/index.ts";
 
 const URL_LENGTH = 2_000;
 const STALL_MS = 20_000;

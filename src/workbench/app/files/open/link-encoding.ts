@@ -1,5 +1,5 @@
 /** Compresses texts with the browser's own code. In a link, a recording is deflated base64url. */
-import { type Result, fail, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 
 export const LINK_BYTES = 8_000;
 /** Limits for a link that is opened: its compressed characters, and its decompressed bytes. */

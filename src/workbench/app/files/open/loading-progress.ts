@@ -1,5 +1,5 @@
 /** Shows the progress of a recording that is being loaded, and lets the viewer stop it. */
-import type { BrowserEnvironment } from "../../../../viewer/app/socket/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
 import type { LoadingState, AppStore } from "../../store/index.ts";
 
 const UPDATE_MS = 200;

@@ -1,11 +1,11 @@
 /** A recording in the page: what becomes of any that is opened. */
 import { deflateRawSync, gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
-import { createLineWriter, headerLine } from "../../../core/stream/recording/index.ts";
-import { CAPTURE } from "../../../../../tests/support/core/index.ts";
-import { startApp } from "../../../../../tests/support/app/app-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
+import { CAPTURE } from "#tests/support/core/index.ts";
+import { startApp } from "#tests/support/app/app-fixture.ts";
 
 describe("a recording", () => {
   it.each([

@@ -1,6 +1,6 @@
 /** Opens recordings from a file, a text, a URL, a link that holds one, or the page's sample. */
-import { isPlainRecording, openPlainRecording } from "../../../core/inputs/index.ts";
-import { readRecordingLine } from "../../../core/stream/recording/index.ts";
+import { isPlainRecording, openPlainRecording } from "#workbench/core/inputs/index.ts";
+import { readRecordingLine } from "#workbench/core/stream/recording/index.ts";
 import { readAddress } from "../../browser/index.ts";
 import { isServedFile } from "../../sources/index.ts";
 import type { OpenedFile, AppStore } from "../../store/index.ts";

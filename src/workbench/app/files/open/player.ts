@@ -1,8 +1,8 @@
 /** Plays a recording as the page's source, as soon as its first frame has been read. */
-import { type Instant, displayText, instant } from "../../../../viewer/core/base/index.ts";
-import type { Frame } from "../../../../viewer/core/protocol/index.ts";
+import { type Instant, displayText, instant } from "#viewer/core/base/index.ts";
+import type { Frame } from "#viewer/core/protocol/index.ts";
 import type { Source } from "../../sources/index.ts";
-import type { BrowserEnvironment } from "../../../../viewer/app/socket/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
 import type { SourceName, AppStore, SourceExtras } from "../../store/index.ts";
 import { openPlayhead } from "../../playback/index.ts";
 import type { SessionLogs } from "../../store/session-logs.ts";

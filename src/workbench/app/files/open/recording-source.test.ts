@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createLineWriter, headerLine } from "../../../core/stream/recording/index.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { CONTRACT, type SourceFixture } from "../../../../../tests/support/app/source-contract.ts";
-import { FakeEnvironment } from "../../../../../tests/support/app/fake-environment.ts";
-import { createFakeSink } from "../../../../../tests/support/app/fake-sink.ts";
+import { createLineWriter, headerLine } from "#workbench/core/stream/recording/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { CONTRACT, type SourceFixture } from "#tests/support/app/source-contract.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { createFakeSink } from "#tests/support/app/fake-sink.ts";
 import { EntryReader } from "../reading/entry-reader.ts";
 import { SLICE_MS, recordingSource } from "./recording-source.ts";
 

@@ -2,10 +2,10 @@
  * Turns a recording into a source. Frames are delivered as fast as they can be read, and the
  * playhead decides which instant is shown.
  */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
-import { type RecordingEntry, readDelay } from "../../../core/stream/recording/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type RecordingEntry, readDelay } from "#workbench/core/stream/recording/index.ts";
 import type { OpenSource, Sink, Source } from "../../sources/index.ts";
-import type { BrowserEnvironment, Close } from "../../../../viewer/app/socket/index.ts";
+import type { BrowserEnvironment, Close } from "#viewer/app/socket/index.ts";
 import type { TimeMarker } from "../../store/index.ts";
 import type { EntrySource } from "../reading/entry-reader.ts";
 

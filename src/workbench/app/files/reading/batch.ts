@@ -1,6 +1,6 @@
 /** Packs the entries of a recording into typed arrays, which the worker sends to the page. */
-import { instant } from "../../../../viewer/core/base/index.ts";
-import type { RecordingEntry } from "../../../core/stream/recording/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { RecordingEntry } from "#workbench/core/stream/recording/index.ts";
 import type { ResumePoint } from "./stored-recordings.ts";
 
 export interface EntryBatch {

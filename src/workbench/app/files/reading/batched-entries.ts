@@ -1,6 +1,6 @@
 /** Gives the page the entries of a recording that a worker reads, batch by batch. */
-import type { Result } from "../../../../viewer/core/base/index.ts";
-import type { RecordingEntry } from "../../../core/stream/recording/index.ts";
+import type { Result } from "#viewer/core/base/index.ts";
+import type { RecordingEntry } from "#workbench/core/stream/recording/index.ts";
 import type { StoredRecording } from "./stored-recordings.ts";
 import { BatchReader, type EntryBatch } from "./batch.ts";
 import type { EntrySource } from "./entry-reader.ts";

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
-import { usedBytes } from "../../../../../tests/support/core/used-bytes.ts";
+import { usedBytes } from "#tests/support/core/used-bytes.ts";
 import { namedBytes } from "./blob-bytes.ts";
 
 const BYTES = new Uint8Array(11_000_000).map((_, at) => at % 251);

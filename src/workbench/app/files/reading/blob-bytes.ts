@@ -1,5 +1,5 @@
 /** Reads blobs as streams of bytes, the form in which `core/inputs` takes files. */
-import { InputError, type NamedBytes } from "../../../core/inputs/index.ts";
+import { InputError, type NamedBytes } from "#workbench/core/inputs/index.ts";
 import type { OpenedFile } from "../../store/index.ts";
 
 /**

@@ -1,12 +1,12 @@
 /** Reads a recording entry by entry, while its text is still arriving. */
-import { type Result, countOf, fail, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, countOf, fail, ok } from "#viewer/core/base/index.ts";
 import {
   type OpenedRecording,
   type RecordingPart,
   headerNotice,
-} from "../../../core/inputs/index.ts";
-import { ORIGIN_FRAME } from "../../../../viewer/core/protocol/index.ts";
-import { type RecordingEntry, RecordingReader } from "../../../core/stream/recording/index.ts";
+} from "#workbench/core/inputs/index.ts";
+import { ORIGIN_FRAME } from "#viewer/core/protocol/index.ts";
+import { type RecordingEntry, RecordingReader } from "#workbench/core/stream/recording/index.ts";
 import type { StoredRecording } from "./stored-recordings.ts";
 
 /**

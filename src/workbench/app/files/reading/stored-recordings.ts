@@ -1,11 +1,11 @@
 /** Reads parts of an open recording again: the page keeps only the blob that holds its text. */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
-import { type RecordingPart, openPlainRecording } from "../../../core/inputs/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type RecordingPart, openPlainRecording } from "#workbench/core/inputs/index.ts";
 import {
   type RecordingEntry,
   type RecordingPosition,
   RecordingReader,
-} from "../../../core/stream/recording/index.ts";
+} from "#workbench/core/stream/recording/index.ts";
 import { blobBytes } from "./blob-bytes.ts";
 
 /** The most characters that `text()` returns as one string. */

@@ -1,7 +1,7 @@
 /** The legend: kinds of message, which can be hidden, and statuses of nodes. */
 import { useCallback } from "react";
 import { PanelCover } from "../../ui/PanelCover.tsx";
-import { NODE_STATUSES, statusText } from "../../../../viewer/core/picture/theme/index.ts";
+import { NODE_STATUSES, statusText } from "#viewer/core/picture/theme/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { useActions, useAppStore, formatNumber, useEventLogValue } from "../../ui/page/index.ts";
 import { KindName, kindLabel } from "../../ui/KindName.tsx";

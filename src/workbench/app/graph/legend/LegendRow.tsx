@@ -3,11 +3,11 @@
  * cluster, and what was cut from the names.
  */
 import { useCallback, useId, useRef, useState, useSyncExternalStore } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
-import { hasLearnerRing, shortNamesOf } from "../../../../viewer/core/picture/scene/index.ts";
-import { looksOf } from "../../../../viewer/core/picture/theme/index.ts";
-import { originTraits } from "../../../../viewer/core/protocol/index.ts";
-import type { StageControls } from "../../../../viewer/app/graph/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { hasLearnerRing, shortNamesOf } from "#viewer/core/picture/scene/index.ts";
+import { looksOf } from "#viewer/core/picture/theme/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
+import type { StageControls } from "#viewer/app/graph/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";

@@ -1,25 +1,15 @@
 /** The legend's row, held against the scene that it explains. */
 import { describe, expect, it } from "vitest";
-import { watchDemo } from "../../../../../tests/support/app/demo-fixture.ts";
-import {
-  createPictureFixture,
-  textsOf,
-} from "../../../../../tests/support/core/picture-fixture.ts";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
-import { createLayout } from "../../../../viewer/core/picture/layout/index.ts";
-import {
-  type PictureInput,
-  createSceneComposer,
-} from "../../../../viewer/core/picture/scene/index.ts";
-import { voteOfKind } from "../../../../viewer/core/picture/theme/index.ts";
-import {
-  type Origin,
-  originTraits,
-  requestKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
+import { watchDemo } from "#tests/support/app/demo-fixture.ts";
+import { createPictureFixture, textsOf } from "#tests/support/core/picture-fixture.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { createLayout } from "#viewer/core/picture/layout/index.ts";
+import { type PictureInput, createSceneComposer } from "#viewer/core/picture/scene/index.ts";
+import { voteOfKind } from "#viewer/core/picture/theme/index.ts";
+import { type Origin, originTraits, requestKindOf } from "#viewer/core/protocol/index.ts";
 import type { AppState } from "../../store/index.ts";
-import { stageSession } from "../../../../../tests/support/app/staged-page.ts";
-import { createViewport } from "../../../../viewer/app/graph/viewport.ts";
+import { stageSession } from "#tests/support/app/staged-page.ts";
+import { createViewport } from "#viewer/app/graph/viewport.ts";
 import { type LegendEntry, legendEntries } from "./legend-entries.ts";
 import { marksInView, steadyEntries } from "./steady-entries.ts";
 

@@ -2,17 +2,17 @@
  * Lists what a scene shows, for a shared image and for the row below the graph, which keeps what it
  * has listed. The rarest come first, because a video's one line drops its last entries.
  */
-import { type Instant, displayText } from "../../../../viewer/core/base/index.ts";
-import type { ReplayStep } from "../../../core/history/tell/election-replay/index.ts";
-import { CIRCLE_LIMIT } from "../../../../viewer/core/picture/layout/index.ts";
-import { EMPTY, NODE_FLAG, type Scene } from "../../../../viewer/core/picture/scene/index.ts";
+import { type Instant, displayText } from "#viewer/core/base/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import { CIRCLE_LIMIT } from "#viewer/core/picture/layout/index.ts";
+import { EMPTY, NODE_FLAG, type Scene } from "#viewer/core/picture/scene/index.ts";
 import {
   type LookOf,
   CUSTOM_LOOKS,
   VOTE_MARKS,
   voteOfKind,
-} from "../../../../viewer/core/picture/theme/index.ts";
-import { originTraits } from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import { type AppState, wordedReplay } from "../../store/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { kindsInView } from "./legend-rows.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { LEGEND_LIMIT, legendRows } from "./legend-rows.ts";
 
 function seen(...words: string[]) {

@@ -2,16 +2,16 @@
  * Lists the kinds of message for the legend: all of them for the full legend, and those in view for
  * the row below the graph.
  */
-import { KNOWN_KINDS, isReply, requestKindOf } from "../../../../viewer/core/protocol/index.ts";
-import { type EventLog, RESERVED_KINDS, VOTE } from "../../../../viewer/core/event-log/index.ts";
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { Scene } from "../../../../viewer/core/picture/scene/index.ts";
+import { KNOWN_KINDS, isReply, requestKindOf } from "#viewer/core/protocol/index.ts";
+import { type EventLog, RESERVED_KINDS, VOTE } from "#viewer/core/event-log/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Scene } from "#viewer/core/picture/scene/index.ts";
 import {
   GRANTED_VOTE,
   OTHER_KIND,
   CUSTOM_LOOKS,
   REFUSED_VOTE,
-} from "../../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
 
 export interface KindCount {
   readonly kind: string;

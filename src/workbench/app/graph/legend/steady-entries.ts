@@ -1,7 +1,7 @@
 /** Keeps the legend's row still: what has been drawn stays listed for now, in a fixed order. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { Scene } from "../../../../viewer/core/picture/scene/index.ts";
-import { originTraits } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Scene } from "#viewer/core/picture/scene/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { pictureText } from "../picture.text.ts";
 import {

@@ -1,6 +1,6 @@
 /** The dialog in which the viewer sets when an alarm is raised, and how it is announced. */
 import { useId, useState } from "react";
-import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "../../../core/history/tell/alarms/index.ts";
+import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "#workbench/core/history/tell/alarms/index.ts";
 import { Dialog } from "../../ui/Dialog.tsx";
 import { Button } from "../../ui/controls/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** Announces alarms and changes of the cluster's state to screen readers. */
 import { useState } from "react";
-import { type Alarm, isUrgent } from "../../../core/history/tell/alarms/index.ts";
+import { type Alarm, isUrgent } from "#workbench/core/history/tell/alarms/index.ts";
 import { allProblems } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
 import { WholeNames } from "../../ui/controls/index.ts";

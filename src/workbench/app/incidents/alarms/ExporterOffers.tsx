@@ -4,7 +4,7 @@
  */
 import { Button } from "../../ui/controls/index.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
-import { hostAndPort } from "../../../../viewer/app/socket/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
 import { describeOtherExporters, findMemberAt, offerExporters } from "./other-exporters.ts";
 import { otherExportersText } from "./alarms.text.ts";
 

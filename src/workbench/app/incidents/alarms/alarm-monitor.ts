@@ -9,22 +9,16 @@ import {
   alarmText,
   isUrgent,
   learnedLeaderlessThreshold,
-} from "../../../core/history/tell/alarms/index.ts";
-import { originTraits } from "../../../../viewer/core/protocol/index.ts";
-import {
-  type Duration,
-  type Instant,
-  START,
-  duration,
-  instant,
-} from "../../../../viewer/core/base/index.ts";
+} from "#workbench/core/history/tell/alarms/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
+import { type Duration, type Instant, START, duration, instant } from "#viewer/core/base/index.ts";
 import {
   type AlarmText,
   type Incident,
   isProblem,
   kindOf,
-} from "../../../core/history/detect/incidents/index.ts";
-import { describeSituation, isOutageState } from "../../../core/stream/analysis/index.ts";
+} from "#workbench/core/history/detect/incidents/index.ts";
+import { describeSituation, isOutageState } from "#workbench/core/stream/analysis/index.ts";
 import {
   type Connection,
   type Session,

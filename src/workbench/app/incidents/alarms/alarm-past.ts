@@ -1,8 +1,8 @@
 /** All that the alarms and the header read of the past. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import { isReported } from "../../../core/history/explain/index.ts";
-import type { Incident } from "../../../core/history/detect/incidents/index.ts";
-import type { WorstTrouble } from "../../../core/stream/analysis/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { isReported } from "#workbench/core/history/explain/index.ts";
+import type { Incident } from "#workbench/core/history/detect/incidents/index.ts";
+import type { WorstTrouble } from "#workbench/core/stream/analysis/index.ts";
 import { type Session, sessionHistory } from "../../store/index.ts";
 import { incidentAt } from "../../ui/session-history.ts";
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { afterEach, describe, expect, it, test, vi } from "vitest";
-import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "../../../core/history/tell/alarms/index.ts";
+import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "#workbench/core/history/tell/alarms/index.ts";
 import { createAppStore } from "../../store/index.ts";
 import { AlarmMonitor } from "./alarm-monitor.ts";
 import { isAllowedThreshold, loadSettings, saveSettings, parseSettings } from "./alarm-settings.ts";

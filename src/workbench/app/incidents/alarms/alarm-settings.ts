@@ -1,5 +1,5 @@
 /** Loads and saves the alarm settings in the browser's storage, and validates what it reads. */
-import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "../../../core/history/tell/alarms/index.ts";
+import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "#workbench/core/history/tell/alarms/index.ts";
 import { readStoredJson, writeStored } from "../../browser/index.ts";
 
 export interface AlarmSettings {

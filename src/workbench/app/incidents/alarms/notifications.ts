@@ -1,5 +1,5 @@
 /** Announces an alarm to somebody who does not look at the page: a notification, and a sound. */
-import type { AlarmText } from "../../../core/history/detect/incidents/index.ts";
+import type { AlarmText } from "#workbench/core/history/detect/incidents/index.ts";
 import { alarmsText } from "./alarms.text.ts";
 
 type Permission = "granted" | "denied" | "default" | "missing" | "insecure";

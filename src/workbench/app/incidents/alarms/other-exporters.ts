@@ -1,8 +1,8 @@
 /** Describes how the cluster's other exporters are doing, and finds further ones to try. */
-import { type ClusterNode, nameOf } from "../../../../viewer/core/cluster/index.ts";
-import { originTraits } from "../../../../viewer/core/protocol/index.ts";
+import { type ClusterNode, nameOf } from "#viewer/core/cluster/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import { hasNewToken } from "../../sources/index.ts";
-import { hostAndPort, validExporters } from "../../../../viewer/app/socket/index.ts";
+import { hostAndPort, validExporters } from "#viewer/app/socket/index.ts";
 import { type AppState, watchedUrl } from "../../store/index.ts";
 import { otherExportersText } from "./alarms.text.ts";
 

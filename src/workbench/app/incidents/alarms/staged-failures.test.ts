@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { watchDemo } from "../../../../../tests/support/app/demo-fixture.ts";
-import { pattern, winSource } from "../../../../../tests/support/core/wins.ts";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
+import { watchDemo } from "#tests/support/app/demo-fixture.ts";
+import { pattern, winSource } from "#tests/support/core/wins.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import { cardSentence, incidentCards } from "../cards/incident-cards.ts";
 import { AlarmMonitor } from "./alarm-monitor.ts";
 import { connectionOf, buildStatusLine } from "../../ui/status/index.ts";

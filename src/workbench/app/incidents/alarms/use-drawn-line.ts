@@ -1,6 +1,6 @@
 /** The status line of the drawn moment, so that the header names no winner before the graph does. */
 import { useCallback, useMemo } from "react";
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { useConnection, useDrawn } from "../../ui/page/index.ts";
 import type { StatusLine } from "../../ui/status/index.ts";

@@ -1,7 +1,7 @@
 /** How the header tells the loss of a leader. */
 import { expect, test } from "vitest";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { describeLeaderLoss } from "./use-explained-line.ts";
 
 test("a deleted leader keeps its name", () => {

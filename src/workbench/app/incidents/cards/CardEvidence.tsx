@@ -3,7 +3,7 @@
  * content, because the viewer must not import the diagnosis.
  */
 import { type ReactNode, createContext, use } from "react";
-import type { Explanation } from "../../../../viewer/core/protocol/index.ts";
+import type { Explanation } from "#viewer/core/protocol/index.ts";
 
 export type RenderEvidence = (explanation: Explanation) => ReactNode;
 

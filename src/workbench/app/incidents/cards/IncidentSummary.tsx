@@ -1,8 +1,8 @@
 /** The statistics that appear when “Leaders and elections” is unfolded. */
-import { type Duration, formatDuration } from "../../../../viewer/core/base/index.ts";
-import type { SummaryFigures } from "../../../core/history/tell/figures/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { type Duration, formatDuration } from "#viewer/core/base/index.ts";
+import type { SummaryFigures } from "#workbench/core/history/tell/figures/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { Observed, Tile } from "../../ui/controls/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { TrafficShares } from "./TrafficShares.tsx";

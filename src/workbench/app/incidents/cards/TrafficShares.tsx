@@ -1,8 +1,8 @@
 /** Tables that show the share of the traffic that each message type and each link has. */
 import { type ReactNode, useCallback, useState } from "react";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import { type Shares, edgeShares, kindShares } from "../../../core/history/tell/figures/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import { type Shares, edgeShares, kindShares } from "#workbench/core/history/tell/figures/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { KindName } from "../../ui/KindName.tsx";
 import { KindSwatch } from "../../ui/KindSwatch.tsx";

@@ -1,9 +1,9 @@
 /** “No problems since” covers no time in which the leader was not known. */
 import { describe, expect, it } from "vitest";
-import { type Message, encode } from "../../../../viewer/core/protocol/index.ts";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
 import { calmSince } from "./calm-since.ts";
-import { keepAlive } from "../../../../../tests/support/core/messages.ts";
+import { keepAlive } from "#tests/support/core/messages.ts";
 
 /** A number is a pause in milliseconds. */
 type Step = Message | number;

@@ -1,9 +1,9 @@
 /** Finds when the current problem-free period began. */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
-import type { EventLogHistory } from "../../../core/history/intake/index.ts";
-import { isHandover } from "../../../core/history/tell/cards/index.ts";
-import { kindOf } from "../../../core/history/detect/incidents/index.ts";
-import { assessHealth } from "../../../core/stream/analysis/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { EventLogHistory } from "#workbench/core/history/intake/index.ts";
+import { isHandover } from "#workbench/core/history/tell/cards/index.ts";
+import { kindOf } from "#workbench/core/history/detect/incidents/index.ts";
+import { assessHealth } from "#workbench/core/stream/analysis/index.ts";
 import { type Session, ongoingDoubt, sessionProblems, sessionHistory } from "../../store/index.ts";
 import { lostWriteCards } from "./lost-write-cards.ts";
 

@@ -1,8 +1,8 @@
 /** Which gaps a card says that it includes. */
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { type Message, encode } from "../../../../viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 import { cardSentence, incidentCards } from "./incident-cards.ts";
 
 const ORIGIN = { kind: "pfsd", exporters: [] };

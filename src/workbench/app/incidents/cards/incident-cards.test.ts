@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
-import { captureFrames } from "../../../../../tests/support/core/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { captureFrames } from "#tests/support/core/index.ts";
 import { type Session, createAppStore, Attachments } from "../../store/index.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
-import { keepAlive } from "../../../../../tests/support/core/messages.ts";
-import { toldWin } from "../../../../../tests/support/core/wins.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
+import { keepAlive } from "#tests/support/core/messages.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { Inbox } from "../../store/inbox.ts";
 
 /** A live session that the test feeds. */

@@ -9,12 +9,12 @@ import {
   instant,
   memoizeWeak,
   sumOf,
-} from "../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import {
   type Episode,
   isHarmlessGap,
   repeatedGapsOf,
-} from "../../../core/history/explain/index.ts";
+} from "#workbench/core/history/explain/index.ts";
 import {
   episodeSentence,
   episodeSteps,
@@ -23,7 +23,7 @@ import {
   titleSince,
   titleUntil,
   titledIncidents,
-} from "../../../core/history/tell/cards/index.ts";
+} from "#workbench/core/history/tell/cards/index.ts";
 import {
   type GroupContext,
   type IncidentStep,
@@ -31,9 +31,9 @@ import {
   heardLateText,
   isProblem,
   kindOf,
-} from "../../../core/history/detect/incidents/index.ts";
-import { QUIET_LOGS_MS, silenceLimits } from "../../../core/stream/failure-detector/index.ts";
-import { isFromLogs } from "../../../../viewer/core/cluster/index.ts";
+} from "#workbench/core/history/detect/incidents/index.ts";
+import { QUIET_LOGS_MS, silenceLimits } from "#workbench/core/stream/failure-detector/index.ts";
+import { isFromLogs } from "#viewer/core/cluster/index.ts";
 import {
   type AppState,
   type Session,

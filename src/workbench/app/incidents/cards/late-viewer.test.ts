@@ -1,8 +1,8 @@
 /** The cards of a late viewer, who gets the past of a member that was cut off. */
 import { expect, it } from "vitest";
-import { shownIn } from "../../../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
+import { shownIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { incidentCards } from "./incident-cards.ts";
 
 const WHOLE = "current|follower follower follower leader";

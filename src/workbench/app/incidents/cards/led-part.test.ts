@@ -1,9 +1,9 @@
 /** The share of the time with a leader, for a program that never lists its members. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { startApp } from "../../../../../tests/support/app/app-fixture.ts";
-import { instant, requireValue } from "../../../../viewer/core/base/index.ts";
-import { summaryOf } from "../../../core/history/tell/figures/index.ts";
+import { startApp } from "#tests/support/app/app-fixture.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
+import { summaryOf } from "#workbench/core/history/tell/figures/index.ts";
 import { sharedHistory } from "../../store/index.ts";
 
 const RUN = new URL("../../../../../tests/support/app/hashicorp-observer.ndjson", import.meta.url);

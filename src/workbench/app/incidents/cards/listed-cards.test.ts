@@ -1,8 +1,8 @@
 /** The order and the count of the listed cards. */
 import { expect, it } from "vitest";
-import { watchRun } from "../../../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
+import { watchRun } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { countCards } from "../../summary/recent-past.ts";
 import { incidentCards, newestFirst, shownTime } from "./incident-cards.ts";
 

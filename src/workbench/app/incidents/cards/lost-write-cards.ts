@@ -1,12 +1,12 @@
 /** Words a card for each write that was lost. Those that one leader lost together share a card. */
-import { type Instant, memoizeWeak } from "../../../../viewer/core/base/index.ts";
+import { type Instant, memoizeWeak } from "#viewer/core/base/index.ts";
 import {
   type EntryId,
   type SettledWrites,
   type WriteFacts,
   describeLoss,
   describeReplacement,
-} from "../../../core/stream/replicated-log/index.ts";
+} from "#workbench/core/stream/replicated-log/index.ts";
 import { findWritesToName } from "../../slow-motion/index.ts";
 import { type Session, sessionHistory } from "../../store/index.ts";
 import { replicatedLogOf } from "../../store/replicated-log.ts";

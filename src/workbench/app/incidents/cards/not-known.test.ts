@@ -1,17 +1,17 @@
 /** Header, cards and figures of streams that leave something open. */
-import { STATUS_BY_PRIORITY } from "../../../core/history/detect/tracks/index.ts";
-import { EventLogHistory } from "../../../core/history/intake/index.ts";
+import { STATUS_BY_PRIORITY } from "#workbench/core/history/detect/tracks/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { PastStreamState } from "../../../core/history/playhead/index.ts";
-import { Timeline } from "../../../core/picture/timeline/index.ts";
-import { type Message, encode } from "../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
+import { Timeline } from "#workbench/core/picture/timeline/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 import type { SourceName } from "../../store/index.ts";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { summaryOf } from "../../../core/history/tell/figures/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { summaryOf } from "#workbench/core/history/tell/figures/index.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
-import { keepAlive } from "../../../../../tests/support/core/messages.ts";
-import { toldStep, toldWin } from "../../../../../tests/support/core/wins.ts";
+import { keepAlive } from "#tests/support/core/messages.ts";
+import { toldStep, toldWin } from "#tests/support/core/wins.ts";
 import { connectionOf, buildStatusLine } from "../../ui/status/index.ts";
 
 const statusesOf = (history: EventLogHistory, uuid: string) => {

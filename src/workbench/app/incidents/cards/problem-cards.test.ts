@@ -1,10 +1,10 @@
 /** Cards, alarms and reports of a source that reports problems. */
 import { expect, it } from "vitest";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { NOON, problem, stateWith } from "../../../../../tests/support/core/problem-fixture.ts";
-import { duration, instant } from "../../../../viewer/core/base/index.ts";
-import { AlarmTracker, alarmText, isUrgent } from "../../../core/history/tell/alarms/index.ts";
-import { incidentRow } from "../../../core/history/tell/cards/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { NOON, problem, stateWith } from "#tests/support/core/problem-fixture.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import { AlarmTracker, alarmText, isUrgent } from "#workbench/core/history/tell/alarms/index.ts";
+import { incidentRow } from "#workbench/core/history/tell/cards/index.ts";
 import { sessionHistory } from "../../store/index.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";

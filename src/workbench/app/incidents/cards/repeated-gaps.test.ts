@@ -1,8 +1,8 @@
 /** The card of repeated short gaps, on servers with an idle timeout and on those that crash. */
 import { expect, it } from "vitest";
-import { instant, randomFrom } from "../../../../viewer/core/base/index.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
+import { instant, randomFrom } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
 import { proposedTitle } from "../../share/proposed-title.ts";
 import { sessionHistory } from "../../store/index.ts";
 import { countCards } from "../../summary/recent-past.ts";

@@ -1,10 +1,10 @@
 /** What the silence of an exporter, or of one member, does and doesn't say. */
 import { describe, expect, it } from "vitest";
-import { shownIn } from "../../../../../tests/support/app/exporter-runs.ts";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { type Message, type StateMessage, encode } from "../../../../viewer/core/protocol/index.ts";
-import { originOf } from "../../../../../tests/support/core/origins.ts";
-import { toldWin } from "../../../../../tests/support/core/wins.ts";
+import { shownIn } from "#tests/support/app/exporter-runs.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { type Message, type StateMessage, encode } from "#viewer/core/protocol/index.ts";
+import { originOf } from "#tests/support/core/origins.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 
 /** A number is a pause in milliseconds. */
 type Step = Message | number;

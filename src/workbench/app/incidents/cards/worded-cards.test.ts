@@ -1,9 +1,9 @@
 /** The kept words of cards are always those that would be worked out afresh. */
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { mergeRun } from "../../../../../tests/support/pfsd-runs.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
+import { mergeRun } from "#tests/support/pfsd-runs.ts";
 import { type Session, sessionHistory } from "../../store/index.ts";
 import { memberNames } from "../../ui/session-history.ts";
 import { cardSentence, incidentCards } from "./incident-cards.ts";

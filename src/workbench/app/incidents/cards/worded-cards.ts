@@ -1,7 +1,7 @@
 /** Words the listed cards. A finished one keeps its words until something they follow from changes. */
-import { isSameList, memoizeWeak } from "../../../../viewer/core/base/index.ts";
-import type { NameOfUuid } from "../../../core/history/detect/incidents/index.ts";
-import type { Episode } from "../../../core/history/explain/index.ts";
+import { isSameList, memoizeWeak } from "#viewer/core/base/index.ts";
+import type { NameOfUuid } from "#workbench/core/history/detect/incidents/index.ts";
+import type { Episode } from "#workbench/core/history/explain/index.ts";
 import { type Session, sessionHistory, testFaultAt } from "../../store/index.ts";
 import {
   type IncidentCard,

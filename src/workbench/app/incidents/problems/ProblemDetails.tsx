@@ -1,8 +1,8 @@
 /** What to check next, and the lines that show a problem. All of it is the source's own text. */
 import { Fragment, useState } from "react";
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import { safeStep } from "../../../core/problems/index.ts";
-import type { Problem, ReportedProblem } from "../../../../viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { safeStep } from "#workbench/core/problems/index.ts";
+import type { Problem, ReportedProblem } from "#viewer/core/protocol/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
 import { CardText } from "../CardText.tsx";
 import { Button, Icon } from "../../ui/controls/index.ts";

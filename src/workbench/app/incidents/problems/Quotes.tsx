@@ -1,12 +1,8 @@
 /**
  * Quotes the log lines or API fields that show a problem. A click on a line opens its file there.
  */
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import {
-  type Evidence,
-  type Problem,
-  originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { type Evidence, type Problem, originTraits } from "#viewer/core/protocol/index.ts";
 import { addressOfLogLine } from "../../browser/links.ts";
 import type { SessionLogs } from "../../store/session-logs.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";

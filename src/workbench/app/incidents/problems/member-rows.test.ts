@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { START, instant } from "../../../../viewer/core/base/index.ts";
-import { MessageHistory } from "../../../core/history/intake/index.ts";
-import { problem } from "../../../../../tests/support/core/problem-fixture.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { MessageHistory } from "#workbench/core/history/intake/index.ts";
+import { problem } from "#tests/support/core/problem-fixture.ts";
 import { memberRows } from "./member-rows.ts";
 
 it.each([

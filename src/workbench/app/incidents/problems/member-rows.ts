@@ -1,12 +1,7 @@
 /** Builds the rows of the first card's member list: each member's state and last sign of life. */
-import {
-  type Instant,
-  compareNames,
-  displayText,
-  instant,
-} from "../../../../viewer/core/base/index.ts";
-import { memberState, problemsByMember } from "../../../core/problems/index.ts";
-import { explainsAbsence } from "../../../core/picture/problems/problem-look.ts";
+import { type Instant, compareNames, displayText, instant } from "#viewer/core/base/index.ts";
+import { memberState, problemsByMember } from "#workbench/core/problems/index.ts";
+import { explainsAbsence } from "#workbench/core/picture/problems/problem-look.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -17,12 +12,8 @@ import {
   isUnreachable,
   nameOf,
   statusOf,
-} from "../../../../viewer/core/cluster/index.ts";
-import {
-  type LastSign,
-  type Problem,
-  originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type LastSign, type Problem, originTraits } from "#viewer/core/protocol/index.ts";
 
 interface MemberRow {
   readonly uuid: string;

@@ -1,8 +1,8 @@
 /** The panel of messages: filters, a list, and a way to pause it. */
 import { useCallback, useMemo } from "react";
-import { compareNames } from "../../../../viewer/core/base/index.ts";
-import { nameOf } from "../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
+import { nameOf } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { Button, Icon, Select, nodeLabel } from "../../ui/controls/index.ts";
 import { kindLabel } from "../../ui/KindName.tsx";
 import { useAppStore, useActions, useEventLogValue } from "../../ui/page/index.ts";

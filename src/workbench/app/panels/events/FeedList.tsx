@@ -1,7 +1,7 @@
 /** The list of messages. New ones do not move it while the viewer reads further down. */
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
 import { useRowWindow, useAppStore } from "../../ui/page/index.ts";
 import { instantFormat } from "../../store/index.ts";

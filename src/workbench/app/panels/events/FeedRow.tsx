@@ -1,10 +1,10 @@
 /** A row of a list of messages: an event, or a sentence about a change. A click opens its JSON. */
 import { type MouseEvent, memo, useId } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import { shortNamesOf } from "../../../../viewer/core/picture/scene/index.ts";
-import { type Cluster, statusOf } from "../../../../viewer/core/cluster/index.ts";
-import type { Note, EventLog, EventLogEvent } from "../../../../viewer/core/event-log/index.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { shortNamesOf } from "#viewer/core/picture/scene/index.ts";
+import { type Cluster, statusOf } from "#viewer/core/cluster/index.ts";
+import type { Note, EventLog, EventLogEvent } from "#viewer/core/event-log/index.ts";
 import { findReplayedRequest } from "../../slow-motion/index.ts";
 import { LogTime } from "../../ui/LogTime.tsx";
 import { Button, Icon, StatusGlyph, nodeLabel, shortLabel } from "../../ui/controls/index.ts";

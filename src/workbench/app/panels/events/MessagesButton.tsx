@@ -1,6 +1,6 @@
 /** The button that opens the panel's list of messages. */
 import { flushSync } from "react-dom";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { OverflowButton } from "../../ui/OverflowButton.tsx";
 import { pageText } from "../../ui/page.text.ts";
 import { useActions } from "../../ui/page/index.ts";

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { instant, randomFrom } from "../../../../viewer/core/base/index.ts";
-import { type ClusterNode, EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
-import { type EventLog, createEventLog } from "../../../../viewer/core/event-log/index.ts";
+import { instant, randomFrom } from "#viewer/core/base/index.ts";
+import { type ClusterNode, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { type EventLog, createEventLog } from "#viewer/core/event-log/index.ts";
 import { type FeedFilter, type FeedIndex, createFeedIndex } from "./feed-index.ts";
 
 const ALL: FeedFilter = { show: "all", node: undefined };

@@ -2,9 +2,9 @@
  * An index of the event log's records that pass the events panel's filter, kept as sequence numbers
  * in a flat array. Each record is checked once, when it arrives. A new filter needs a new index.
  */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
-import type { Loop } from "../../../core/history/playhead/index.ts";
-import { type Note, RECORD, type EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import type { Loop } from "#workbench/core/history/playhead/index.ts";
+import { type Note, RECORD, type EventLog } from "#viewer/core/event-log/index.ts";
 
 export interface FeedFilter {
   /** What to list: everything, only notes about nodes and the connection, or one kind of event. */

@@ -1,5 +1,5 @@
 /** Finds the newest event of each kind and the newest changes, reading each record only once. */
-import { type EventLog, RECORD } from "../../../../viewer/core/event-log/index.ts";
+import { type EventLog, RECORD } from "#viewer/core/event-log/index.ts";
 
 interface Latest {
   /** Kinds keep their order, so that rows don't trade places with each heartbeat. */

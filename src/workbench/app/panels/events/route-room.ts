@@ -2,7 +2,7 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { shallow } from "zustand/shallow";
-import type { CutName } from "../../../../viewer/core/cluster/index.ts";
+import type { CutName } from "#viewer/core/cluster/index.ts";
 import { fitText, textWidth } from "../fit-text.ts";
 
 export interface RouteRoom {

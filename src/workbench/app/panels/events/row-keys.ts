@@ -1,6 +1,6 @@
 /** Moves the focus through a list's rows with ↑ and ↓, so that the list is a single tab stop. */
 import type { KeyboardEvent } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 
 export function onRowKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;

@@ -1,8 +1,8 @@
 /** Frames go through the inbox, and each row leads back to the text that made it. */
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
-import { KEPT_LIMIT } from "../../../../viewer/core/event-log/kept-frames.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { KEPT_LIMIT } from "#viewer/core/event-log/kept-frames.ts";
 import { Inbox } from "../../store/inbox.ts";
 import { createAppStore } from "../../store/index.ts";
 import { eventsText } from "./events.text.ts";

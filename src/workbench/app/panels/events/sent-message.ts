@@ -4,13 +4,8 @@ import {
   EMPTY_CLUSTER,
   hasSameStatus,
   reduce,
-} from "../../../../viewer/core/cluster/index.ts";
-import {
-  type Message,
-  decode,
-  frameParts,
-  redactFrame,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Message, decode, frameParts, redactFrame } from "#viewer/core/protocol/index.ts";
 import type { OpenedMessage, Session } from "../../store/index.ts";
 import { eventsText } from "./events.text.ts";
 import { itemsOf } from "./json-text.ts";

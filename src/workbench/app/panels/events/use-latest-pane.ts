@@ -1,7 +1,7 @@
 /** Decides whether the latest messages are beside the graph, and remembers if they were folded. */
 import { useState } from "react";
 import { flushSync } from "react-dom";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { readStored, writeStored } from "../../browser/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";

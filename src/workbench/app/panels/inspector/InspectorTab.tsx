@@ -1,6 +1,6 @@
 /** The inspector: everything that is known about the selected node. */
 import { useAppStore } from "../../ui/page/index.ts";
-import type { StageControls } from "../../../../viewer/app/graph/index.ts";
+import type { StageControls } from "#viewer/app/graph/index.ts";
 import { NodeFacts, RaftSection } from "./NodeFacts.tsx";
 import { NodeHead } from "./NodeHead.tsx";
 import { Peers } from "./Peers.tsx";

@@ -1,10 +1,10 @@
 /** The facts about a node, reported by the exporter or observed by Raftglass. */
 import { useCallback } from "react";
-import { displayText, since } from "../../../../viewer/core/base/index.ts";
-import { storedValueOf } from "../../../../viewer/core/clients/index.ts";
-import type { Cluster, ClusterNode } from "../../../../viewer/core/cluster/index.ts";
-import { RAFT_NUMBERS, NODE_FIELDS } from "../../../../viewer/core/protocol/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { displayText, since } from "#viewer/core/base/index.ts";
+import { storedValueOf } from "#viewer/core/clients/index.ts";
+import type { Cluster, ClusterNode } from "#viewer/core/cluster/index.ts";
+import { RAFT_NUMBERS, NODE_FIELDS } from "#viewer/core/protocol/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { DataSourceMark, Fact, NodeName } from "../../ui/controls/index.ts";
 import { CopyButton } from "../../ui/CopyButton.tsx";
 import {

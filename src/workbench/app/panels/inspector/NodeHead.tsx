@@ -6,11 +6,11 @@ import {
   isUnreachable,
   nameOf,
   statusOf,
-} from "../../../../viewer/core/cluster/index.ts";
-import type { StageControls } from "../../../../viewer/app/graph/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { StageControls } from "#viewer/app/graph/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 import { useAppStore } from "../../ui/page/index.ts";
-import { nodeStatusText } from "../../../../viewer/core/picture/scene/index.ts";
+import { nodeStatusText } from "#viewer/core/picture/scene/index.ts";
 import { Button, Icon, StatusGlyph } from "../../ui/controls/index.ts";
 
 export function NodeHead(props: { node: ClusterNode; stage: StageControls | undefined }) {

@@ -1,7 +1,7 @@
 /** A table of the messages that the node exchanged with each other node. */
 import { useCallback } from "react";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { Button, NodeName, Observed } from "../../ui/controls/index.ts";
 import { formatNumber, useActions, useEventLogValue } from "../../ui/page/index.ts";
 import { inspectorText } from "./inspector.text.ts";

@@ -1,8 +1,8 @@
 /** The last changes of a node's role and activity, newest first. */
 import { useCallback, useMemo } from "react";
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import { statusOf } from "../../../../viewer/core/cluster/index.ts";
-import type { Note, EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { statusOf } from "#viewer/core/cluster/index.ts";
+import type { Note, EventLog } from "#viewer/core/event-log/index.ts";
 import { instantFormat } from "../../store/index.ts";
 import { inspectorText } from "./inspector.text.ts";
 import { type FeedIndex, createFeedIndex } from "../events/index.ts";

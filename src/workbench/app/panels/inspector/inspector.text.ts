@@ -1,5 +1,5 @@
 /** Texts of the inspector, which describes the selected node. */
-import type { RaftFacts, NodeField } from "../../../../viewer/core/protocol/index.ts";
+import type { RaftFacts, NodeField } from "#viewer/core/protocol/index.ts";
 import { formatNumber } from "../../store/format.text.ts";
 
 export const inspectorText = {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { peersOf } from "./Peers.tsx";
 
 function seen(...pairs: readonly (readonly [string, string])[]) {

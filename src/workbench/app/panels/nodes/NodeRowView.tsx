@@ -1,7 +1,7 @@
 /** A row of the node table. */
 import { type KeyboardEvent, memo } from "react";
 import { shallow } from "zustand/shallow";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 import { instantFormat } from "../../store/index.ts";
 import { useActions, useAppStore } from "../../ui/page/index.ts";
 import { NODE_COLUMNS, type NodeColumn, type NodeRowState, cellClass } from "./node-columns.tsx";

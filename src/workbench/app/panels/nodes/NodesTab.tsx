@@ -1,6 +1,6 @@
 /** The table of nodes. It gives what the graph shows in a form that screen readers can read. */
 import { type CSSProperties, useMemo, useRef, useState } from "react";
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";
 import { formatColumnAge, useRowWindow, useSampled, useAppStore } from "../../ui/page/index.ts";

@@ -1,9 +1,9 @@
 /** The columns of the node table, in their order. To add a column, add one entry here. */
 import { keepUnits } from "../../store/format.text.ts";
 import type { ReactNode } from "react";
-import { compareNames, displayText } from "../../../../viewer/core/base/index.ts";
-import type { ClusterNode } from "../../../../viewer/core/cluster/index.ts";
-import { NODE_STATUSES, statusText } from "../../../../viewer/core/picture/theme/index.ts";
+import { compareNames, displayText } from "#viewer/core/base/index.ts";
+import type { ClusterNode } from "#viewer/core/cluster/index.ts";
+import { NODE_STATUSES, statusText } from "#viewer/core/picture/theme/index.ts";
 import type { FormatInstant } from "../../store/index.ts";
 import { nodesText } from "./nodes.text.ts";
 import { formatNumber, formatShortNumber } from "../../ui/page/index.ts";

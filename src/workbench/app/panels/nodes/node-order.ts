@@ -1,10 +1,5 @@
 /** The order of the node table: in groups, or by a column. */
-import {
-  isCutOff,
-  isLeading,
-  isLearner,
-  isTakingPart,
-} from "../../../../viewer/core/cluster/index.ts";
+import { isCutOff, isLeading, isLearner, isTakingPart } from "#viewer/core/cluster/index.ts";
 import { NODE_COLUMNS, type NodeColumn } from "./node-columns.tsx";
 import type { NodeRow } from "./node-rows.ts";
 import { nodesText } from "./nodes.text.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { type NodeOrder, nodeCountText, nextOrder, sortedLines } from "./node-order.ts";
 import { rowsMatching, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
 

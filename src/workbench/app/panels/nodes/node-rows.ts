@@ -1,6 +1,6 @@
 /** Computes the rows of the node table: each node's name, status and message counts. */
-import { type Instant, compareNames, instant } from "../../../../viewer/core/base/index.ts";
-import { fullName, shortNamesOf } from "../../../../viewer/core/picture/scene/index.ts";
+import { type Instant, compareNames, instant } from "#viewer/core/base/index.ts";
+import { fullName, shortNamesOf } from "#viewer/core/picture/scene/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -9,8 +9,8 @@ import {
   nameOf,
   obstacleOf,
   statusOf,
-} from "../../../../viewer/core/cluster/index.ts";
-import { RECORD, type EventLog } from "../../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { RECORD, type EventLog } from "#viewer/core/event-log/index.ts";
 
 export interface NodeRow {
   readonly node: ClusterNode;

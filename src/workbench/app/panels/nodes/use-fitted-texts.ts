@@ -1,8 +1,8 @@
 /** Fits the names and addresses of the node table to their columns. */
 import { type RefObject, useLayoutEffect, useMemo, useState } from "react";
 import { shallow } from "zustand/shallow";
-import { shortNamesOf } from "../../../../viewer/core/picture/scene/index.ts";
-import { nameCutter } from "../../../../viewer/core/cluster/index.ts";
+import { shortNamesOf } from "#viewer/core/picture/scene/index.ts";
+import { nameCutter } from "#viewer/core/cluster/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { fitText } from "../fit-text.ts";
 import { type NodeColumn, type NodeRowState, addressOf } from "./node-columns.tsx";

@@ -12,7 +12,7 @@ import {
 import { CopyButton } from "../../ui/CopyButton.tsx";
 import { Tile, Icon } from "../../ui/controls/index.ts";
 import { protocolReport } from "./protocol-report.ts";
-import { displayText } from "../../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { type NumberedRefusal, type ProtocolCounts, instantFormat } from "../../store/index.ts";
 import "./protocol.css";
 

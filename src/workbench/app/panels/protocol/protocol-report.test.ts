@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { INITIAL_STATE } from "../../../../../tests/support/app/fake-store.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
+import { INITIAL_STATE } from "#tests/support/app/fake-store.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import type { AppState } from "../../store/index.ts";
-import { fakeSession } from "../../../../../tests/support/app/fake-session.ts";
+import { fakeSession } from "#tests/support/app/fake-session.ts";
 import { protocolReport } from "./protocol-report.ts";
-import { NO_COUNTS } from "../../../core/stream/stream-state/index.ts";
+import { NO_COUNTS } from "#workbench/core/stream/stream-state/index.ts";
 
 const eventLog = createEventLog();
 eventLog.appendEvent(instant(1), { type: "event", source: "a", target: "b", details: "x" });

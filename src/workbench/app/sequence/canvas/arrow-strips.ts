@@ -3,7 +3,7 @@
  * the view moves, the strips are copied to their new positions, and only those that come into view
  * are drawn. Without a GPU, drawing even a few hundred arrows anew takes longer than a frame.
  */
-import { type Point, instant } from "../../../../viewer/core/base/index.ts";
+import { type Point, instant } from "#viewer/core/base/index.ts";
 import {
   type Arrows,
   type SequenceAxes,
@@ -15,7 +15,7 @@ import {
   axesOf,
   createArrows,
   divisionMs,
-} from "../../../core/picture/sequence/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
 import { type ArrowStyle, paintArrows } from "./paint-arrows.ts";
 
 interface ArrowStrip extends StripImage {

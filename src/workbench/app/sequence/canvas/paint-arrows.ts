@@ -8,15 +8,15 @@ import {
   loopCurve,
   noLatencyRing,
   arrowShape,
-} from "../../../core/picture/sequence/index.ts";
-import { type Pen, type Tracer, traceLine } from "../../../../viewer/core/picture/pen/pen.ts";
+} from "#workbench/core/picture/sequence/index.ts";
+import { type Pen, type Tracer, traceLine } from "#viewer/core/picture/pen/pen.ts";
 import {
   type LookOf,
   PALETTES,
   type ThemeName,
   kindStyle,
-} from "../../../../viewer/core/picture/theme/index.ts";
-import { canvasPen } from "../../../../viewer/app/paint/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import { canvasPen } from "#viewer/app/paint/index.ts";
 
 export interface ArrowStyle {
   readonly theme: ThemeName;

@@ -5,17 +5,17 @@ import {
   type RowWord,
   type RowsScene,
   laneText,
-} from "../../../core/picture/sequence/index.ts";
-import { type Pen, type Tracer, traceLine } from "../../../../viewer/core/picture/pen/pen.ts";
-import { paintStatusIcon, paintVoteMark } from "../../../../viewer/core/picture/pen/symbols.ts";
+} from "#workbench/core/picture/sequence/index.ts";
+import { type Pen, type Tracer, traceLine } from "#viewer/core/picture/pen/pen.ts";
+import { paintStatusIcon, paintVoteMark } from "#viewer/core/picture/pen/symbols.ts";
 import {
   PALETTES,
   type ThemeName,
   VOTE_COLORS,
   kindStyle,
   statusText,
-} from "../../../../viewer/core/picture/theme/index.ts";
-import { measuredWidth, paintEye } from "../../../../viewer/app/paint/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import { measuredWidth, paintEye } from "#viewer/app/paint/index.ts";
 import { sequenceText } from "../sequence.text.ts";
 import { type SequenceStyle, fitName, paintLane, wordColors } from "./paint-sequence.ts";
 

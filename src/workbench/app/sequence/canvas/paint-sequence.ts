@@ -8,21 +8,16 @@ import {
   wordEdges,
   laneText,
   lettersThatFit,
-} from "../../../core/picture/sequence/index.ts";
-import {
-  type Pen,
-  type TextFont,
-  type Tracer,
-  traceLine,
-} from "../../../../viewer/core/picture/pen/pen.ts";
-import { paintKindSymbol, paintStatusIcon } from "../../../../viewer/core/picture/pen/symbols.ts";
+} from "#workbench/core/picture/sequence/index.ts";
+import { type Pen, type TextFont, type Tracer, traceLine } from "#viewer/core/picture/pen/pen.ts";
+import { paintKindSymbol, paintStatusIcon } from "#viewer/core/picture/pen/symbols.ts";
 import {
   PALETTES,
   type Palette,
   lineStyleOf,
   type ThemeName,
-} from "../../../../viewer/core/picture/theme/index.ts";
-import { measuredWidth } from "../../../../viewer/app/paint/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import { measuredWidth } from "#viewer/app/paint/index.ts";
 
 export interface SequenceStyle {
   readonly theme: ThemeName;

@@ -2,8 +2,8 @@
  * Paints the sequence on its canvas. Lanes and labels are drawn in every frame, while the arrows
  * are copied from cached strips (see `arrow-strips.ts`).
  */
-import { type Point, instant } from "../../../../viewer/core/base/index.ts";
-import type { ReplayStep } from "../../../core/history/tell/election-replay/index.ts";
+import { type Point, instant } from "#viewer/core/base/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   ARROW_FLAG,
   type Arrows,
@@ -18,9 +18,9 @@ import {
   divisionMs,
   laneText,
   laneUnder,
-} from "../../../core/picture/sequence/index.ts";
-import { PALETTES } from "../../../../viewer/core/picture/theme/index.ts";
-import { canvasPen } from "../../../../viewer/app/paint/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
+import { PALETTES } from "#viewer/core/picture/theme/index.ts";
+import { canvasPen } from "#viewer/app/paint/index.ts";
 import { ArrowStrips } from "./arrow-strips.ts";
 import { paintSelected } from "./paint-arrows.ts";
 import { type SequenceStyle, paintSequence } from "./paint-sequence.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { FakeCanvas } from "../../../../../tests/support/app/fake-canvas.ts";
-import { createSequenceFixture } from "../../../../../tests/support/core/sequence-fixture.ts";
+import { FakeCanvas } from "#tests/support/app/fake-canvas.ts";
+import { createSequenceFixture } from "#tests/support/core/sequence-fixture.ts";
 import { sequenceSvg } from "./sequence-svg.ts";
 
 const LIGHT = { theme: "light", greyed: false } as const;

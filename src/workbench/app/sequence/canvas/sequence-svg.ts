@@ -5,9 +5,9 @@ import {
   type SequenceScene,
   type RowsScene,
   arrowText,
-} from "../../../core/picture/sequence/index.ts";
-import { svgFile } from "../../../../viewer/core/picture/pen/svg-pen.ts";
-import { PALETTES } from "../../../../viewer/core/picture/theme/index.ts";
+} from "#workbench/core/picture/sequence/index.ts";
+import { svgFile } from "#viewer/core/picture/pen/svg-pen.ts";
+import { PALETTES } from "#viewer/core/picture/theme/index.ts";
 import { paintArrow, paintSelected } from "./paint-arrows.ts";
 import { type SequenceStyle, paintSequence } from "./paint-sequence.ts";
 import { paintRows } from "./paint-rows.ts";

@@ -3,12 +3,12 @@
  * reducer runs outside the store, for every message; publisher.ts puts its latest result here.
  * React components select from this state, and the graph reads it in each frame.
  */
-import type { Duration, Instant } from "../../../../viewer/core/base/index.ts";
-import type { DrawnMoment } from "../../../../viewer/core/picture/order/index.ts";
-import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
-import { type Cluster, EMPTY_CLUSTER } from "../../../../viewer/core/cluster/index.ts";
-import { NO_COUNTS, type ProtocolCounts } from "../../../core/stream/stream-state/index.ts";
-import type { SourceStatus } from "../../../../viewer/app/socket/index.ts";
+import type { Duration, Instant } from "#viewer/core/base/index.ts";
+import type { DrawnMoment } from "#viewer/core/picture/order/index.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
+import { type Cluster, EMPTY_CLUSTER } from "#viewer/core/cluster/index.ts";
+import { NO_COUNTS, type ProtocolCounts } from "#workbench/core/stream/stream-state/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import type { Slice } from "./slice.ts";
 
 /** What the graph and the header show, as soon as it changes. */

@@ -1,7 +1,7 @@
 /** Lets the graph, the table of requests and the summary work with the buttons of a demo. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { NodePair } from "../../../../viewer/core/picture/layout/index.ts";
-import type { DemoChoices, DemoCommand } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { NodePair } from "#viewer/core/picture/layout/index.ts";
+import type { DemoChoices, DemoCommand } from "#viewer/core/protocol/index.ts";
 import type { Slice } from "./slice.ts";
 
 export interface DemoRemote extends DemoChoices {

@@ -1,6 +1,6 @@
 /** Which messages the Messages tab lists. The choice outlasts a visit to another tab. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { Loop } from "../../../core/history/playhead/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Loop } from "#workbench/core/history/playhead/index.ts";
 import type { Slice } from "./slice.ts";
 
 /** Stands for whichever node is selected in the picture. */

@@ -12,7 +12,7 @@
  * On a phone the panel covers the picture, and on a projector it is for operators only. There it is
  * put away, and opens only when it is asked for there and then (`setPanelAway`).
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { LogLinePlace } from "../session-logs.ts";
 import type { SourceName } from "../session.ts";
 import type { PreferenceStorage } from "./preferences.ts";

@@ -3,7 +3,7 @@ import type {
   Replay,
   ReplayStep,
   WriteView,
-} from "../../../core/history/tell/election-replay/index.ts";
+} from "#workbench/core/history/tell/election-replay/index.ts";
 import type { Session } from "../session.ts";
 import type { TimeView } from "../playhead.ts";
 import type { ObservedState } from "./cluster.ts";

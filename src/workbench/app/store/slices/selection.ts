@@ -1,7 +1,7 @@
 /** What the viewer has selected, hidden or marked in the open source. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { Loop } from "../../../core/history/playhead/index.ts";
-import type { NodePair } from "../../../../viewer/core/picture/layout/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Loop } from "#workbench/core/history/playhead/index.ts";
+import type { NodePair } from "#viewer/core/picture/layout/index.ts";
 import type { TimeMarker } from "../playhead.ts";
 import type { Session } from "../session.ts";
 import type { Slice } from "./slice.ts";

@@ -1,5 +1,5 @@
 /** Which source is open, or about to be opened. */
-import type { Violation } from "../../../core/history/detect/violation.ts";
+import type { Violation } from "#workbench/core/history/detect/violation.ts";
 import type { Session } from "../session.ts";
 import type { SimulationPlayback } from "../simulation-view.ts";
 import { CLUSTER_RESET } from "./cluster.ts";

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { spanOf, windowPlacing } from "../../../core/picture/axis/time-window.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
+import { spanOf, windowPlacing } from "#workbench/core/picture/axis/time-window.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { type TimelineSituation, MovingWindow, RedrawInterval } from "./moving-window.ts";
 import { createTimelineState } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/intake/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 
 const COLUMNS = 1_000;
 

@@ -2,7 +2,7 @@
  * Chooses the timeline's time window, which follows the live time until the viewer moves it, and how
  * soon the timeline must be drawn again.
  */
-import { clamp } from "../../../../viewer/core/base/index.ts";
+import { clamp } from "#viewer/core/base/index.ts";
 import {
   type TimeBounds,
   type TimeWindow,
@@ -15,8 +15,8 @@ import {
   windowOver,
   windowPlacing,
   zoomWindow,
-} from "../../../core/picture/axis/time-window.ts";
-import type { TimelineRange } from "../../../core/picture/timeline/index.ts";
+} from "#workbench/core/picture/axis/time-window.ts";
+import type { TimelineRange } from "#workbench/core/picture/timeline/index.ts";
 import type { TimelineState } from "./timeline-state.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { FillPattern } from "../../../../viewer/core/picture/theme/index.ts";
+import type { FillPattern } from "#viewer/core/picture/theme/index.ts";
 import { type Pixels, fillArea } from "./pixels.ts";
 
 const LOOKS: readonly FillPattern[] = [

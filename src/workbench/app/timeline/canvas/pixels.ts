@@ -1,5 +1,5 @@
 /** Fills areas of the timeline with patterns, pixel by pixel: the cost depends only on the size. */
-import type { FillPattern } from "../../../../viewer/core/picture/theme/index.ts";
+import type { FillPattern } from "#viewer/core/picture/theme/index.ts";
 
 /** A buffer of device pixels. `unit` is the number of them in one CSS pixel, rounded. */
 export interface Pixels {

@@ -1,13 +1,13 @@
 /** Paints the texts and thin lines of the timeline. */
-import { lettersThatFit } from "../../../../viewer/core/cluster/index.ts";
-import { type Palette, type ThemeName, FONT } from "../../../../viewer/core/picture/theme/index.ts";
-import { PROBLEM_COLORS } from "../../../core/picture/problems/problem-look.ts";
+import { lettersThatFit } from "#viewer/core/cluster/index.ts";
+import { type Palette, type ThemeName, FONT } from "#viewer/core/picture/theme/index.ts";
+import { PROBLEM_COLORS } from "#workbench/core/picture/problems/problem-look.ts";
 import {
   type PixelRange,
   type TimelineScene,
   type TimelineStrip,
   labelStart,
-} from "../../../core/picture/timeline/index.ts";
+} from "#workbench/core/picture/timeline/index.ts";
 
 type Context = CanvasRenderingContext2D;
 

@@ -1,7 +1,7 @@
 /** The marked time range: its ends can be moved, and each has a grip in the page. */
-import { clamp } from "../../../../viewer/core/base/index.ts";
-import type { TimeBounds } from "../../../core/picture/axis/time-window.ts";
-import type { TimelineScene, TimelineRange } from "../../../core/picture/timeline/index.ts";
+import { clamp } from "#viewer/core/base/index.ts";
+import type { TimeBounds } from "#workbench/core/picture/axis/time-window.ts";
+import type { TimelineScene, TimelineRange } from "#workbench/core/picture/timeline/index.ts";
 
 export type TimeRangeEnd = "begin" | "end";
 

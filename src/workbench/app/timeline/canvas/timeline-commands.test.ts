@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { spanOf, windowPlacing } from "../../../core/picture/axis/time-window.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
+import { spanOf, windowPlacing } from "#workbench/core/picture/axis/time-window.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { runCommand, commandOfKey } from "./timeline-commands.ts";
 import { createTimelineState, renameChosenMarker } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/intake/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 
 /** A timeline over ten minutes, with the keys as its only input. */
 function opened() {

@@ -1,12 +1,12 @@
 /** The timeline's commands: what each one does, and which key gives it. */
-import { clamp } from "../../../../viewer/core/base/index.ts";
+import { clamp } from "#viewer/core/base/index.ts";
 import {
   type TimeWindow,
   fullWindow,
   isInWindow,
   spanOf,
-} from "../../../core/picture/axis/time-window.ts";
-import { type TimelineRange, adjacentIncident } from "../../../core/picture/timeline/index.ts";
+} from "#workbench/core/picture/axis/time-window.ts";
+import { type TimelineRange, adjacentIncident } from "#workbench/core/picture/timeline/index.ts";
 import {
   type TimelineSituation,
   timelineWindowOver,
@@ -16,8 +16,8 @@ import {
 import { type TimeRangeEnd, isSameRange, withEndAt } from "./time-range.ts";
 import type { TimelineState } from "./timeline-state.ts";
 import { adjacentMarker, newMarker } from "../markers.ts";
-import { type KeyPress, hasModifier } from "../../../../viewer/app/input/key-press.ts";
-import { type KeyAction, actionOf } from "../../../../viewer/app/input/key-table.ts";
+import { type KeyPress, hasModifier } from "#viewer/app/input/key-press.ts";
+import { type KeyAction, actionOf } from "#viewer/app/input/key-table.ts";
 import { TIMELINE_KEYS } from "../../keys/keys.ts";
 
 export type TimelineCommand =

@@ -1,9 +1,9 @@
 /** The interface between the timeline and the page. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
-import type { ThemeName } from "../../../../viewer/core/picture/theme/index.ts";
-import type { NodeGap, TimelineRange } from "../../../core/picture/timeline/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { TimeWindow } from "#workbench/core/picture/axis/time-window.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
+import type { NodeGap, TimelineRange } from "#workbench/core/picture/timeline/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { TimeRangeInView } from "./time-range.ts";
 import type { TimelineCommand } from "./timeline-commands.ts";
 import type { TimelineState, TimelineSource } from "./timeline-state.ts";

@@ -1,24 +1,24 @@
-import { EventLogHistory } from "../../../core/history/intake/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { windowPlacing } from "../../../core/picture/axis/time-window.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { windowPlacing } from "#workbench/core/picture/axis/time-window.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
-} from "../../../../viewer/core/cluster/index.ts";
-import { PALETTES } from "../../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { PALETTES } from "#viewer/core/picture/theme/index.ts";
 import {
   composeTimeline,
   Timeline,
   createTimelineScene,
   timelineIncidentsOf,
-} from "../../../core/picture/timeline/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
-import { FakeCanvas, FakeImageData } from "../../../../../tests/support/app/fake-canvas.ts";
-import { pixelOf } from "../../../../viewer/app/paint/index.ts";
+} from "#workbench/core/picture/timeline/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { FakeCanvas, FakeImageData } from "#tests/support/app/fake-canvas.ts";
+import { pixelOf } from "#viewer/app/paint/index.ts";
 import { createTimelinePainter } from "./timeline-painter.ts";
 
 const SIZE = { width: 496, height: 124 };

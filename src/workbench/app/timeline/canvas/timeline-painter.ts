@@ -3,16 +3,16 @@ import {
   CUT_OFF,
   STATUS_BY_PRIORITY,
   withoutCutOff,
-} from "../../../core/history/detect/tracks/index.ts";
+} from "#workbench/core/history/detect/tracks/index.ts";
 import {
   type FillPattern,
   PALETTES,
   type Palette,
   STATUS_STYLES,
   type ThemeName,
-} from "../../../../viewer/core/picture/theme/index.ts";
-import { type TimelineStrip, type TimelineScene } from "../../../core/picture/timeline/index.ts";
-import { mixPixels, pixelOf } from "../../../../viewer/app/paint/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import { type TimelineStrip, type TimelineScene } from "#workbench/core/picture/timeline/index.ts";
+import { mixPixels, pixelOf } from "#viewer/app/paint/index.ts";
 import { type Area, type Pixels, fillArea } from "./pixels.ts";
 import { TIMELINE_COLORS, type TimelineColors, paintTimelineText } from "./text-painter.ts";
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { FakeHost } from "../../../../../tests/support/app/fake-host.ts";
-import { fullWindow, spanOf, windowPlacing } from "../../../core/picture/axis/time-window.ts";
-import { problem } from "../../../../../tests/support/core/problem-fixture.ts";
-import { createTimelineScene } from "../../../core/picture/timeline/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
-import { listenToPointer } from "../../../../viewer/app/graph/index.ts";
+import { FakeHost } from "#tests/support/app/fake-host.ts";
+import { fullWindow, spanOf, windowPlacing } from "#workbench/core/picture/axis/time-window.ts";
+import { problem } from "#tests/support/core/problem-fixture.ts";
+import { createTimelineScene } from "#workbench/core/picture/timeline/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { listenToPointer } from "#viewer/app/graph/index.ts";
 import { timelineIntents } from "./timeline-pointer.ts";
 import { createTimelineState } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/intake/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 
 const AXIS_Y = 100;
 const CRASH = problem("crash", "a", 0);

@@ -3,16 +3,16 @@
  * Shift or on the axis pans. A finger always pans, because it is too broad to select. A click on a
  * problem also opens its card.
  */
-import { type Point, clamp } from "../../../../viewer/core/base/index.ts";
+import { type Point, clamp } from "#viewer/core/base/index.ts";
 import {
   WINDOW_MARGIN,
   keepInBounds,
   panWindow,
   spanOf,
-} from "../../../core/picture/axis/time-window.ts";
-import { type TimelineScene, problemUnder } from "../../../core/picture/timeline/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
-import type { PointerIntents } from "../../../../viewer/app/graph/index.ts";
+} from "#workbench/core/picture/axis/time-window.ts";
+import { type TimelineScene, problemUnder } from "#workbench/core/picture/timeline/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import type { PointerIntents } from "#viewer/app/graph/index.ts";
 import { zoomTimeline } from "./moving-window.ts";
 import { type CommandTarget, runCommand } from "./timeline-commands.ts";
 

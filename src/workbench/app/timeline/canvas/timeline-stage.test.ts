@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
-import { FakeCanvas, FakeImageData } from "../../../../../tests/support/app/fake-canvas.ts";
-import { fakePage } from "../../../../../tests/support/app/fake-session.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
+import { FakeCanvas, FakeImageData } from "#tests/support/app/fake-canvas.ts";
+import { fakePage } from "#tests/support/app/fake-session.ts";
 import { instantFormat } from "../../store/index.ts";
 import { timelineSourceOf } from "../timeline-source.ts";
 import { mountTimeline } from "./timeline-stage.ts";

@@ -1,8 +1,8 @@
 /**
  * Runs the timeline's canvas: its input and its redraws. It draws nothing while nothing would move.
  */
-import { type Instant, type Point, instant, clamp } from "../../../../viewer/core/base/index.ts";
-import { spanOf } from "../../../core/picture/axis/time-window.ts";
+import { type Instant, type Point, instant, clamp } from "#viewer/core/base/index.ts";
+import { spanOf } from "#workbench/core/picture/axis/time-window.ts";
 import {
   type TimelineScene,
   type TimelineRange,
@@ -11,9 +11,9 @@ import {
   measureTimeline,
   problemUnder,
   instantText,
-} from "../../../core/picture/timeline/index.ts";
+} from "#workbench/core/picture/timeline/index.ts";
 import { onCanvasReset } from "../../browser/index.ts";
-import { createTicker, listenToPointer, watchPage } from "../../../../viewer/app/graph/index.ts";
+import { createTicker, listenToPointer, watchPage } from "#viewer/app/graph/index.ts";
 import {
   type CommandTarget,
   type TimelineCommand,
@@ -31,12 +31,8 @@ import {
   renameChosenMarker,
   type TimelineSource,
 } from "./timeline-state.ts";
-import {
-  type Cluster,
-  type CutName,
-  shortNodeNames,
-} from "../../../../viewer/core/cluster/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import { type Cluster, type CutName, shortNodeNames } from "#viewer/core/cluster/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 
 /** A sleeping timeline wakes up this long after messages arrived. */
 const WAKE_MS = 250;

@@ -2,9 +2,9 @@
  * The state of the timeline for one source: its lanes, incidents, window and markers. It changes
  * with every frame, so it is attached to the session instead of being kept in the store.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import type { Incident } from "../../../core/history/detect/incidents/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { Incident } from "#workbench/core/history/detect/incidents/index.ts";
 import {
   type DayShift,
   type TimelineMarker,
@@ -17,10 +17,10 @@ import {
   Timeline,
   timelineIncidentsOf,
   timelineProblemsOf,
-} from "../../../core/picture/timeline/index.ts";
-import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
-import type { EventLogHistory } from "../../../core/history/intake/index.ts";
+} from "#workbench/core/picture/timeline/index.ts";
+import type { TimeWindow } from "#workbench/core/picture/axis/time-window.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import type { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 import type { Attachments } from "../../store/index.ts";
 
 export interface TimelineSource {

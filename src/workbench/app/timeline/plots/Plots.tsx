@@ -1,12 +1,12 @@
 /** Two small plots below the timeline, over the same time: message rates and active nodes. */
 import { type Ref, useEffect, useImperativeHandle, useRef, useState } from "react";
-import type { PlotData } from "../../../core/history/tell/figures/index.ts";
+import type { PlotData } from "#workbench/core/history/tell/figures/index.ts";
 import { type PlotsInput, type PlotsStage, mountPlots } from "./plots-stage.ts";
 import { plotsText } from "./plots.text.ts";
 import { KindName } from "../../ui/KindName.tsx";
 import { KindSwatch } from "../../ui/KindSwatch.tsx";
 import { Observed } from "../../ui/controls/index.ts";
-import { looksOf } from "../../../../viewer/core/picture/theme/index.ts";
+import { looksOf } from "#viewer/core/picture/theme/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import "./plots.css";
 

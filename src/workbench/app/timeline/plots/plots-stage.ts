@@ -6,9 +6,9 @@ import {
   type Palette,
   type ThemeName,
   kindStyle,
-} from "../../../../viewer/core/picture/theme/index.ts";
-import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
-import type { PlotData } from "../../../core/history/tell/figures/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
+import type { TimeWindow } from "#workbench/core/picture/axis/time-window.ts";
+import type { PlotData } from "#workbench/core/history/tell/figures/index.ts";
 import { onCanvasReset } from "../../browser/index.ts";
 
 export interface PlotsInput {

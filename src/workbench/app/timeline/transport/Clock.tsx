@@ -3,7 +3,7 @@
  * between the time of day and the time since the start.
  */
 import { useRef } from "react";
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { formatColumnAge } from "../../store/format.text.ts";
 import { timeText } from "../time.text.ts";
 import {

@@ -1,5 +1,5 @@
 /** Continues a simulation from an earlier instant, and reopens the run that this replaced. */
-import { duration, since } from "../../../../viewer/core/base/index.ts";
+import { duration, since } from "#viewer/core/base/index.ts";
 import type { SavedRun, AppState } from "../../store/index.ts";
 import { timeText } from "../time.text.ts";
 import type { MenuItem } from "../../ui/MenuList.tsx";

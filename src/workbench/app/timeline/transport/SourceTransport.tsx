@@ -4,7 +4,7 @@ import { RecordButton } from "../../capture/RecordButton.tsx";
 import { captureText } from "../../capture/capture.text.ts";
 import { captureOf } from "../../capture/capture.ts";
 import { NowChip } from "../../incidents/alarms/index.ts";
-import { shortcutOf } from "../../../../viewer/app/input/key-table.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { TIMELINE_KEYS } from "../../keys/keys.ts";
 import type { MenuItem } from "../../ui/MenuList.tsx";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
@@ -15,8 +15,8 @@ import { Clock, TimeBehindLive } from "./Clock.tsx";
 import { ForkButtons, ForkNotice, forkItems, OneTimeButton } from "./Forks.tsx";
 import type { TimeControls } from "./time-controls.ts";
 import { type SourceMenu, Transport, useFittingControls } from "./Transport.tsx";
-import { type Duration, duration } from "../../../../viewer/core/base/index.ts";
-import { DEFAULT_CAPACITY, MEMORY_PER_RECORD } from "../../../../viewer/core/event-log/index.ts";
+import { type Duration, duration } from "#viewer/core/base/index.ts";
+import { DEFAULT_CAPACITY, MEMORY_PER_RECORD } from "#viewer/core/event-log/index.ts";
 import { writeStored } from "../../browser/index.ts";
 
 export function SourceTransport(props: {

@@ -3,7 +3,7 @@
  * by side. Controls that don't fit in the row are in its menu.
  */
 import { type ReactNode, type RefObject, useLayoutEffect, useState } from "react";
-import { shortcutOf } from "../../../../viewer/app/input/key-table.ts";
+import { shortcutOf } from "#viewer/app/input/key-table.ts";
 import { PLAYBACK_KEYS } from "../../keys/keys.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";

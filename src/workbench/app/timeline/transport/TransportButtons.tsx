@@ -1,7 +1,7 @@
 /** The buttons that play and step. */
-import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
-import type { StepUnit } from "../../../core/history/playhead/index.ts";
-import { type KeyAction, shortcutOf } from "../../../../viewer/app/input/key-table.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
+import type { StepUnit } from "#workbench/core/history/playhead/index.ts";
+import { type KeyAction, shortcutOf } from "#viewer/app/input/key-table.ts";
 import { PLAYBACK_KEYS } from "../../keys/keys.ts";
 import { timeText } from "../time.text.ts";
 import { Button, LabelledButton } from "../../ui/controls/index.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { createFakeStore } from "../../../../../tests/support/app/fake-store.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import type { Loop } from "../../../core/history/playhead/index.ts";
+import { createFakeStore } from "#tests/support/app/fake-store.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Loop } from "#workbench/core/history/playhead/index.ts";
 import type {
   Playhead,
   Session,
@@ -9,7 +9,7 @@ import type {
   SimulationPlayback,
   TimeView,
 } from "../../store/index.ts";
-import { fakeSession } from "../../../../../tests/support/app/fake-session.ts";
+import { fakeSession } from "#tests/support/app/fake-session.ts";
 import { addMarker, createTimeControls } from "./time-controls.ts";
 
 function liveSimulation() {

@@ -1,7 +1,7 @@
 /** The commands behind the playback buttons and keys: play, step, seek, speed, markers and loop. */
 import { useMemo } from "react";
-import { type Instant, clamp, instant } from "../../../../viewer/core/base/index.ts";
-import type { Loop, StepUnit } from "../../../core/history/playhead/index.ts";
+import { type Instant, clamp, instant } from "#viewer/core/base/index.ts";
+import type { Loop, StepUnit } from "#workbench/core/history/playhead/index.ts";
 import { usePage } from "../../ui/page/index.ts";
 import type { Actions, Playhead, AppState, AppStore } from "../../store/index.ts";
 import { adjacentMarker, newMarker } from "../markers.ts";

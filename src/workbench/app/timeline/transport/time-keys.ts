@@ -3,8 +3,8 @@
  * or the timeline has the focus; on a picture, only those that have no other meaning there.
  */
 import { useLayoutEffect } from "react";
-import { digitOf, hasModifier } from "../../../../viewer/app/input/key-press.ts";
-import { type KeyAction, actionOf } from "../../../../viewer/app/input/key-table.ts";
+import { digitOf, hasModifier } from "#viewer/app/input/key-press.ts";
+import { type KeyAction, actionOf } from "#viewer/app/input/key-table.ts";
 import { SEEK_KEYS, TIMELINE_KEYS, PLAYBACK_KEYS } from "../../keys/keys.ts";
 import type { TimeControls } from "./time-controls.ts";
 

@@ -1,7 +1,7 @@
 /** A button that acts on a simulated cluster. The demo and the playground share its look. */
 import type { ComponentProps, ReactNode } from "react";
-import { crossPath } from "../../../../viewer/core/picture/theme/index.ts";
-import { STEPPER } from "../../../../viewer/app/input/double-click.ts";
+import { crossPath } from "#viewer/core/picture/theme/index.ts";
+import { STEPPER } from "#viewer/app/input/double-click.ts";
 import { Button } from "../controls/index.ts";
 import { ServerIcon } from "../log-grid/index.ts";
 import "./action-button.css";

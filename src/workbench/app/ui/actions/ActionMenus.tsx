@@ -1,5 +1,5 @@
 /** The buttons that offer two ways to read, and two ways to retry. */
-import type { RetryAction } from "../../../../viewer/core/protocol/index.ts";
+import type { RetryAction } from "#viewer/core/protocol/index.ts";
 import { MenuButton } from "../MenuButton.tsx";
 import type { MenuGroup } from "../MenuList.tsx";
 import { actionText, requestTableText as text } from "./actions.text.ts";

@@ -7,8 +7,8 @@ import {
   pairText,
   shortRequest,
   toldText,
-} from "../../../../viewer/core/clients/index.ts";
-import type { ClientRequest, RetryAction } from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/clients/index.ts";
+import type { ClientRequest, RetryAction } from "#viewer/core/protocol/index.ts";
 import { RetryButton } from "./ActionMenus.tsx";
 import { requestTableText as text } from "./actions.text.ts";
 import "./request-table.css";

@@ -1,9 +1,5 @@
 /** The words for acting on a member, which the demo and the playground share. */
-import type {
-  MemberAction,
-  RetryAction,
-  StoryAction,
-} from "../../../../viewer/core/protocol/index.ts";
+import type { MemberAction, RetryAction, StoryAction } from "#viewer/core/protocol/index.ts";
 
 export const actionText = {
   write: { label: "Write", hint: "Ask this member to write the next value" },

@@ -1,6 +1,6 @@
 /** Shows a node's sanitised name, or its shortened uuid if the node is not in the cluster. */
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import { type Cluster, nameOf } from "../../../../viewer/core/cluster/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { type Cluster, nameOf } from "#viewer/core/cluster/index.ts";
 import { pageText } from "../page.text.ts";
 
 const UUID_LENGTH = 8;

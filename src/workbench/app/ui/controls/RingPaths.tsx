@@ -5,7 +5,7 @@ import {
   type RingPart,
   cssColor,
   ringColor,
-} from "../../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
 
 export function RingPaths({
   parts,

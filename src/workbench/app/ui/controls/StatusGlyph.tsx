@@ -1,11 +1,7 @@
 /** The icon of a node's status, and the mark of the node that the page is connected to. */
 import type { CSSProperties } from "react";
-import type { NodeStatus } from "../../../../viewer/core/cluster/index.ts";
-import {
-  GOLD,
-  STATUS_STYLES,
-  statusCssColor,
-} from "../../../../viewer/core/picture/theme/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
+import { GOLD, STATUS_STYLES, statusCssColor } from "#viewer/core/picture/theme/index.ts";
 
 export function StatusGlyph({ status }: { status: NodeStatus }) {
   return (

@@ -1,5 +1,5 @@
 /** The icon of a granted or refused vote. Without `vote`, it shows that no reply was seen. */
-import { VOTE_MARKS, cssColor } from "../../../../viewer/core/picture/theme/index.ts";
+import { VOTE_MARKS, cssColor } from "#viewer/core/picture/theme/index.ts";
 
 export function VoteMark({ vote }: { vote?: "granted" | "refused" | undefined }) {
   return (

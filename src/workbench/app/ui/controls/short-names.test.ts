@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { describeSituation, assessSituation } from "../../../core/stream/analysis/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { describeSituation, assessSituation } from "#workbench/core/stream/analysis/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import { shortLabel, withShortNames } from "./short-names.ts";
 
 function clusterOf(nameOf: (number: number) => string) {

@@ -1,12 +1,12 @@
 /** Short names of nodes, without the part that all names share. The table has the full ones. */
-import { shortNamesOf } from "../../../../viewer/core/picture/scene/index.ts";
+import { shortNamesOf } from "#viewer/core/picture/scene/index.ts";
 import {
   type Cluster,
   type ClusterNode,
   nameOf,
   shortNodeNames,
-} from "../../../../viewer/core/cluster/index.ts";
-import { memoizeWeak } from "../../../../viewer/core/base/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import { nodeLabel } from "./NodeName.tsx";
 
 export function shortLabel(cluster: Cluster, uuid: string): string {

@@ -1,6 +1,6 @@
 /** The grid of replicated logs: a row for each member, and a column for each index. */
 import { Fragment, type ReactNode } from "react";
-import type { NodeStatus } from "../../../../viewer/core/cluster/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
 import { ServerIcon } from "./ServerShape.tsx";
 import "./log-grid.css";
 

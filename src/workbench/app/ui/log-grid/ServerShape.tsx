@@ -1,12 +1,12 @@
 /** Draws a server in SVG. Its shape shows its role, as in the live graph. */
-import type { NodeStatus } from "../../../../viewer/core/cluster/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
 import {
   GOLD,
   STATUS_STYLES,
   TINT_ALPHA,
   shapeStroke,
   statusCssColor,
-} from "../../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/picture/theme/index.ts";
 
 export function ServerShape(props: {
   status: NodeStatus;

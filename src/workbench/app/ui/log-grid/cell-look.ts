@@ -1,5 +1,5 @@
 /** What a cell of a log shows, on any screen and in exported images. */
-import { type SerialMarks, serialText } from "../../../../viewer/core/clients/index.ts";
+import { type SerialMarks, serialText } from "#viewer/core/clients/index.ts";
 
 export interface CellLook extends SerialMarks {
   /**

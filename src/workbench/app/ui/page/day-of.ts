@@ -1,5 +1,5 @@
 /** Adds a date to timestamps when a session spans days, where a time alone would be ambiguous. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { FormatInstant, Session } from "../../store/index.ts";
 
 const DAY_MS = 86_400_000;

@@ -1,7 +1,7 @@
 /** Gives every component the store, the actions and the clock. */
 import { createContext, useContext } from "react";
 import { useStore } from "zustand";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import type { Actions, AppState, AppStore } from "../../store/index.ts";
 
 export interface PageContextValue {

@@ -1,6 +1,6 @@
 /** Computes a value from the drawn moment, so that it changes together with the graph. */
 import { useCallback } from "react";
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import { drawnState } from "../../store/drawing.ts";
 import type { AppState } from "../../store/index.ts";
 import { useSampled } from "./use-sampled.ts";

@@ -1,6 +1,6 @@
 /** Listens to the keyboard for as long as a component is mounted. */
 import { useEffect, useEffectEvent } from "react";
-import { type KeyAction, type KeyTable, actionOf } from "../../../../viewer/app/input/key-table.ts";
+import { type KeyAction, type KeyTable, actionOf } from "#viewer/app/input/key-table.ts";
 
 /** A selector for the fields in which letters are typed. */
 export const TEXT_FIELDS =

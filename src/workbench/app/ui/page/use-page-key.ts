@@ -1,6 +1,6 @@
 /** Runs a function when the key of an action in `PAGE_KEYS` is pressed, wherever the focus is. */
-import { hasModifier } from "../../../../viewer/app/input/key-press.ts";
-import { type KeyAction, actionOf } from "../../../../viewer/app/input/key-table.ts";
+import { hasModifier } from "#viewer/app/input/key-press.ts";
+import { type KeyAction, actionOf } from "#viewer/app/input/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
 import { isDialogOrMenuOpen, useKeyDown } from "./use-keys.ts";
 

@@ -1,6 +1,6 @@
 /** Gives the focus back to the button that opened a part, when the part is closed. */
 import { useLayoutEffect, useRef } from "react";
-import { moveFocus } from "../../../../viewer/app/input/focus.ts";
+import { moveFocus } from "#viewer/app/input/focus.ts";
 
 /** Restores the focus when `isOpen` turns false. Calls `fallback` if the opener is gone. */
 export function useReturnFocus(isOpen: boolean, fallback: () => void): void {

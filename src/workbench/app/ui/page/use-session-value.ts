@@ -1,5 +1,5 @@
 /** Selects what a component shows of the session, whose history and journal change in place. */
-import { type Instant, memoizeWeak } from "../../../../viewer/core/base/index.ts";
+import { type Instant, memoizeWeak } from "#viewer/core/base/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { useSampled } from "./use-sampled.ts";
 

@@ -3,9 +3,9 @@
  * that a presenter's remote control works.
  */
 import { useEffectEvent, useLayoutEffect } from "react";
-import { handBackKeys } from "../../../../viewer/app/input/focus.ts";
-import { digitOf, hasModifier } from "../../../../viewer/app/input/key-press.ts";
-import { type KeyAction, type KeyTable, actionOf } from "../../../../viewer/app/input/key-table.ts";
+import { handBackKeys } from "#viewer/app/input/focus.ts";
+import { digitOf, hasModifier } from "#viewer/app/input/key-press.ts";
+import { type KeyAction, type KeyTable, actionOf } from "#viewer/app/input/key-table.ts";
 import { isProjected } from "../projector.ts";
 import { type Direction, beyondListeners, steppers } from "./steppers.ts";
 import { isDialogOrMenuOpen } from "./use-keys.ts";

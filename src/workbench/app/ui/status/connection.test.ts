@@ -1,14 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { INITIAL_STATE } from "../../../../../tests/support/app/fake-store.ts";
-import { duration, instant } from "../../../../viewer/core/base/index.ts";
-import type {
-  BlockedReason,
-  OfflineReason,
-  SourceStatus,
-} from "../../../../viewer/app/socket/index.ts";
+import { INITIAL_STATE } from "#tests/support/app/fake-store.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import type { BlockedReason, OfflineReason, SourceStatus } from "#viewer/app/socket/index.ts";
 import type { Connection, SourceName, AppState } from "../../store/index.ts";
-import { NO_COUNTS } from "../../../core/stream/stream-state/index.ts";
-import { LIVE, fakeSession } from "../../../../../tests/support/app/fake-session.ts";
+import { NO_COUNTS } from "#workbench/core/stream/stream-state/index.ts";
+import { LIVE, fakeSession } from "#tests/support/app/fake-session.ts";
 import { connectionOf } from "./index.ts";
 
 const RECORDING: SourceName = { type: "recording", title: "Three crashes" };

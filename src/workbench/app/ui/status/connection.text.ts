@@ -1,11 +1,7 @@
 /** The texts that say what happened to the connection, and what to do. */
-import { type Duration, displayText, maskSecrets } from "../../../../viewer/core/base/index.ts";
-import { closeAdvice, shellAddress } from "../../../../viewer/core/relay/index.ts";
-import type {
-  BlockedReason,
-  OfflineReason,
-  SourceStatus,
-} from "../../../../viewer/app/socket/index.ts";
+import { type Duration, displayText, maskSecrets } from "#viewer/core/base/index.ts";
+import { closeAdvice, shellAddress } from "#viewer/core/relay/index.ts";
+import type { BlockedReason, OfflineReason, SourceStatus } from "#viewer/app/socket/index.ts";
 import { inSeconds, silenceText } from "../../store/silence.text.ts";
 import type { Connection } from "../../store/index.ts";
 

@@ -1,6 +1,6 @@
 /** Describes the connection in the page's words, from the facts in the store. */
-import { type Instant, duration, since } from "../../../../viewer/core/base/index.ts";
-import { hostAndPort } from "../../../../viewer/app/socket/index.ts";
+import { type Instant, duration, since } from "#viewer/core/base/index.ts";
+import { hostAndPort } from "#viewer/app/socket/index.ts";
 import {
   type ConnectionFacts,
   type OpenPhase,
@@ -11,8 +11,8 @@ import {
 } from "../../store/connection-phase.ts";
 import { connectionText as text, blockedText, endedText, offlineText } from "./connection.text.ts";
 import { type Connection, type AppState, watchedUrl } from "../../store/index.ts";
-import { assessSituation, describeSituation } from "../../../core/stream/analysis/index.ts";
-import { type Cluster, isOutOfOrder, nameOf } from "../../../../viewer/core/cluster/index.ts";
+import { assessSituation, describeSituation } from "#workbench/core/stream/analysis/index.ts";
+import { type Cluster, isOutOfOrder, nameOf } from "#viewer/core/cluster/index.ts";
 
 type Words = Omit<Connection, "isStale">;
 

@@ -1,15 +1,10 @@
 /** Describes the cluster's health for the header, for exported files and for embedding pages. */
-import {
-  type Duration,
-  type Instant,
-  since,
-  formatDuration,
-} from "../../../../viewer/core/base/index.ts";
+import { type Duration, type Instant, since, formatDuration } from "#viewer/core/base/index.ts";
 import {
   type Health,
   describeSituation,
   type Situation,
-} from "../../../core/stream/analysis/index.ts";
+} from "#workbench/core/stream/analysis/index.ts";
 import { statusLineText } from "./status-line.text.ts";
 import { lastConfirmation, type AppState, situationInView } from "../../store/index.ts";
 

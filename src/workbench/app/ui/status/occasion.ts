@@ -1,6 +1,6 @@
 /** Tells new trouble from old trouble that has only grown, so that each is announced once. */
-import type { Situation } from "../../../core/stream/analysis/index.ts";
-import type { ReportedProblem } from "../../../../viewer/core/protocol/index.ts";
+import type { Situation } from "#workbench/core/stream/analysis/index.ts";
+import type { ReportedProblem } from "#viewer/core/protocol/index.ts";
 
 /** A key that is the same for two situations if the same thing is wrong with the same members. */
 export function occasionOf({ kind, trouble, subjects = [], cause, causes }: Situation): string {

@@ -1,13 +1,13 @@
-import { STATUS_BY_PRIORITY } from "../../../core/history/detect/tracks/index.ts";
-import { EventLogHistory } from "../../../core/history/intake/index.ts";
+import { STATUS_BY_PRIORITY } from "#workbench/core/history/detect/tracks/index.ts";
+import { EventLogHistory } from "#workbench/core/history/intake/index.ts";
 import { expect, test } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { Timeline } from "../../../core/picture/timeline/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
-import { FakeEnvironment } from "../../../../../tests/support/app/fake-environment.ts";
-import { liveSource } from "../../../../viewer/app/socket/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { Timeline } from "#workbench/core/picture/timeline/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { FakeEnvironment } from "#tests/support/app/fake-environment.ts";
+import { liveSource } from "#viewer/app/socket/index.ts";
 import { describeConnection } from "./connection.ts";
-import { LIVE } from "../../../../../tests/support/app/fake-session.ts";
+import { LIVE } from "#tests/support/app/fake-session.ts";
 import { createAppStore, type Connection } from "../../store/index.ts";
 import { Inbox } from "../../store/inbox.ts";
 

@@ -1,15 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { INITIAL_STATE } from "../../../../../tests/support/app/fake-store.ts";
-import { duration, instant } from "../../../../viewer/core/base/index.ts";
-import {
-  type Cluster,
-  EMPTY_CLUSTER,
-  markStale,
-  reduce,
-} from "../../../../viewer/core/cluster/index.ts";
-import type { SourceStatus } from "../../../../viewer/app/socket/index.ts";
+import { INITIAL_STATE } from "#tests/support/app/fake-store.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER, markStale, reduce } from "#viewer/core/cluster/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import { connectionOf } from "./connection.ts";
-import { LIVE, fakeSession } from "../../../../../tests/support/app/fake-session.ts";
+import { LIVE, fakeSession } from "#tests/support/app/fake-session.ts";
 import { type StatusLine, buildStatusLine } from "./status-line.ts";
 import type { TimeView, AppState, SourceName } from "../../store/index.ts";
 

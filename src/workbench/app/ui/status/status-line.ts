@@ -6,8 +6,8 @@ import {
   since,
   formatDuration,
   formatWholeSeconds,
-} from "../../../../viewer/core/base/index.ts";
-import { freshnessOf } from "../../../core/stream/failure-detector/index.ts";
+} from "#viewer/core/base/index.ts";
+import { freshnessOf } from "#workbench/core/stream/failure-detector/index.ts";
 import {
   type ClusterState,
   type WorstTrouble,
@@ -15,7 +15,7 @@ import {
   type SituationKind,
   candidatesText,
   isFailing,
-} from "../../../core/stream/analysis/index.ts";
+} from "#workbench/core/stream/analysis/index.ts";
 import { connectionOf } from "./connection.ts";
 import { connectionText } from "./connection.text.ts";
 import { formatColumnAge } from "../../store/format.text.ts";
@@ -32,7 +32,7 @@ import {
   type AppState,
   testFaultAt,
 } from "../../store/index.ts";
-import { isFromLogs, nameOf } from "../../../../viewer/core/cluster/index.ts";
+import { isFromLogs, nameOf } from "#viewer/core/cluster/index.ts";
 import { votesInView } from "../../store/votes-in-view.ts";
 import { occasionOf } from "./occasion.ts";
 

@@ -1,8 +1,8 @@
 /** The header of a source that reports problems. */
 import { expect, it } from "vitest";
-import { LIVE, fakePage } from "../../../../../tests/support/app/fake-session.ts";
-import { problem, stateWith } from "../../../../../tests/support/core/problem-fixture.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { LIVE, fakePage } from "#tests/support/app/fake-session.ts";
+import { problem, stateWith } from "#tests/support/core/problem-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { connectionOf } from "./connection.ts";
 import { buildStatusLine } from "./status-line.ts";
 import type { SourceName } from "../../store/index.ts";

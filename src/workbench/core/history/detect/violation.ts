@@ -1,11 +1,6 @@
 /** A broken rule of Raft, with the messages that prove it. */
-import {
-  type Instant,
-  displayText,
-  maskField,
-  rewriteJson,
-} from "../../../../viewer/core/base/index.ts";
-import type { EventMessage, NodeReport } from "../../../../viewer/core/protocol/index.ts";
+import { type Instant, displayText, maskField, rewriteJson } from "#viewer/core/base/index.ts";
+import type { EventMessage, NodeReport } from "#viewer/core/protocol/index.ts";
 
 export type RuleKind =
   | "two-leaders"

@@ -4,7 +4,7 @@ import {
   leaderless,
   span,
   split,
-} from "../../../../../tests/support/core/rule-examples/example.ts";
+} from "#tests/support/core/rule-examples/example.ts";
 import { accountOf } from "./account.ts";
 
 it.each([

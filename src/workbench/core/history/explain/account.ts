@@ -6,7 +6,7 @@
  * 2. `causes.ts` finds for each incident the one that explains it.
  * 3. `episode.ts` makes an episode of each incident that nothing explains, with all that followed.
  */
-import { type ReportedProblem, originTraits } from "../../../../viewer/core/protocol/index.ts";
+import { type ReportedProblem, originTraits } from "#viewer/core/protocol/index.ts";
 import {
   type Absence,
   type Incident,

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
 import { explainingIncident } from "./causes.ts";
 import { mayExplain } from "./rules/episode-bounds.ts";
-import { leaderless, reported } from "../../../../../tests/support/core/rule-examples/example.ts";
+import { leaderless, reported } from "#tests/support/core/rule-examples/example.ts";
 
 function absence(begin: number, end: number): Incident {
   return {

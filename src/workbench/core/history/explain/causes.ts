@@ -1,5 +1,5 @@
 /** Puts questions to the table of rules. Only a rule's example passes a table of its own. */
-import { groupBy } from "../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { StreamFinding } from "../../problems/index.ts";
 import type { Excuses } from "../detect/findings/successions.ts";
 import type { Absence, Incident, LeaderLoss, LossRule } from "../detect/incidents/index.ts";

@@ -7,13 +7,13 @@
  * 2. `explainedLoss` asks the rules how a was lost: it went inactive.
  * 3. `beginningOf` dates the election from that loss, so it lasts from 10 to 13 s.
  */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   type Explanation,
   type Origin,
   REACTION_MS,
   originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   type Incident,
   LATE_ROLE_MS,

@@ -1,5 +1,5 @@
 /** An episode is one thing that happened to the cluster, with all that followed from it. */
-import { groupBy, instant } from "../../../../viewer/core/base/index.ts";
+import { groupBy, instant } from "#viewer/core/base/index.ts";
 import { stopsWrites } from "../../stream/analysis/index.ts";
 import { type Incident, type IncidentGroup, isProblem } from "../detect/incidents/index.ts";
 import { explainingIncident } from "./causes.ts";

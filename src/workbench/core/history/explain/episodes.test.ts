@@ -1,18 +1,13 @@
 /** What the cards say of known streams: each sentence is compared with what is true of it. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { type Origin, decode } from "../../../../viewer/core/protocol/index.ts";
-import { captureFrames, createClusterFixture } from "../../../../../tests/support/core/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Origin, decode } from "#viewer/core/protocol/index.ts";
+import { captureFrames, createClusterFixture } from "#tests/support/core/index.ts";
 import { episodesOf } from "./index.ts";
 import { episodeSentence, episodeSteps, episodeTitle } from "../tell/cards/index.ts";
-import { parseRecording } from "../../../../../tests/support/core/parse-recording.ts";
-import {
-  toldHandover,
-  toldOthersElected,
-  toldStep,
-  toldWin,
-} from "../../../../../tests/support/core/wins.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
+import { toldHandover, toldOthersElected, toldStep, toldWin } from "#tests/support/core/wins.ts";
 import { EventLogHistory } from "../intake/index.ts";
 
 type Fixture = ReturnType<typeof createClusterFixture>;

@@ -1,7 +1,7 @@
 /** The smallest example of each rule about an outage's beginning, end and cause. */
 import { expect, it } from "vitest";
-import { createClusterFixture } from "../../../../../tests/support/core/index.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { type Absence, type Incident, kindOf, settledAbsences } from "../detect/incidents/index.ts";
 import { episodeTitle } from "../tell/cards/index.ts";
 import { episodesOf } from "./index.ts";

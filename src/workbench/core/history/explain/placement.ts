@@ -6,7 +6,7 @@
  * For example, the leader is lost at 20 s, and the partition that cut it off shows only at 24 s.
  * With its head start of 14 s, the partition is sorted at 10 s, and so can explain the outage.
  */
-import { STAGGER_MS, REACTION_MS } from "../../../../viewer/core/protocol/index.ts";
+import { STAGGER_MS, REACTION_MS } from "#viewer/core/protocol/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
 import { isFault, isOutageIncident, isReported, isPartition } from "./subjects.ts";
 

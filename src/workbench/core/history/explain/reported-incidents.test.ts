@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { leaderless } from "../../../../../tests/support/core/rule-examples/example.ts";
-import { toldWin } from "../../../../../tests/support/core/wins.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { leaderless } from "#tests/support/core/rule-examples/example.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { kindOf } from "../detect/incidents/index.ts";
 import type { Violation } from "../detect/violation.ts";
 import { withReported } from "./reported-incidents.ts";

@@ -1,10 +1,6 @@
 /** Makes incidents of what the source itself reports, and of broken rules. */
-import { firstIndexWhere } from "../../../../viewer/core/base/index.ts";
-import {
-  type Explanation,
-  type ReportedProblem,
-  EXACT_MS,
-} from "../../../../viewer/core/protocol/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
+import { type Explanation, type ReportedProblem, EXACT_MS } from "#viewer/core/protocol/index.ts";
 import type { Violation } from "../detect/violation.ts";
 import {
   type Incident,

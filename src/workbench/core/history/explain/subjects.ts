@@ -1,6 +1,6 @@
 /** Says whom an incident is about, and whether two incidents are of the same time. */
-import { type Instant, firstIndexWhere } from "../../../../viewer/core/base/index.ts";
-import type { Sides } from "../../../../viewer/core/protocol/index.ts";
+import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
+import type { Sides } from "#viewer/core/protocol/index.ts";
 import {
   type Incident,
   type LeaderLoss,

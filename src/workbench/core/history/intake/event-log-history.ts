@@ -1,12 +1,12 @@
 /** Builds the history of an event log as that grows. All parts of the page share this history. */
-import { type Instant, START, instant, memoizeWeak } from "../../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant, START, instant, memoizeWeak } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import {
   type Explanation,
   type ReportedProblem,
   type Origin,
   electionKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   type ClusterSnapshot,
   type InitialMembers,
@@ -15,7 +15,7 @@ import {
   EventLogCursor,
   type EventLogListener,
   instantOfRecord,
-} from "../../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/event-log/index.ts";
 import { type Account, type Election, type Episode, cardsOf } from "../explain/index.ts";
 import type { Absence, Incident, Leadership } from "../detect/incidents/index.ts";
 import type { Violation } from "../detect/violation.ts";

@@ -3,8 +3,8 @@
  * commands call it as each message comes. The page calls it later, from its event log, because it
  * must be able to start again when a simulation is rewound.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { Note } from "../../../../viewer/core/event-log/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Note } from "#viewer/core/event-log/index.ts";
 import type { Absence, Incident } from "../detect/incidents/index.ts";
 import { type ElectionEvent, HistoryBuilder } from "../detect/tracks/history-builder.ts";
 import { type Account, type AccountSources, accountOf, lossRule } from "../explain/index.ts";

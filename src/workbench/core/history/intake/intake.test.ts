@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
-import { type Message, decode, encode } from "../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { type Message, decode, encode } from "#viewer/core/protocol/index.ts";
 import { Intake, type IntakeOptions } from "./intake.ts";
 
 const STATE: Message = {

@@ -12,9 +12,9 @@
  * What only one caller needs, such as the page's journal or a command's list of leaders, is not
  * here. The caller keeps it, and is told what happens through an `IntakeListener`.
  */
-import { type Instant, fail, ok } from "../../../../viewer/core/base/index.ts";
-import type { ClusterChange } from "../../../../viewer/core/cluster/index.ts";
-import type { EventLog, PauseKind } from "../../../../viewer/core/event-log/index.ts";
+import { type Instant, fail, ok } from "#viewer/core/base/index.ts";
+import type { ClusterChange } from "#viewer/core/cluster/index.ts";
+import type { EventLog, PauseKind } from "#viewer/core/event-log/index.ts";
 import {
   type ConnectionStatus,
   Explanations,
@@ -29,7 +29,7 @@ import {
   ODD_TIME,
   isPlausibleTime,
   originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { Delay } from "../../stream/recording/index.ts";
 import { BusyTimes } from "../detect/tracks/busy-times.ts";
 import { StreamFindings } from "./stream-findings.ts";

@@ -1,8 +1,8 @@
 /** An event's own two members are values, whether it calls them by their uuids or their names. */
 import { describe, expect, it } from "vitest";
-import { START } from "../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
-import { decode } from "../../../../viewer/core/protocol/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import { Intake } from "./intake.ts";
 
 describe.each([

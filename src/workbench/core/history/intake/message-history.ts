@@ -3,15 +3,11 @@
  * Messages go through the same intake as in the page. Each change goes to the `HistoryFeed` at
  * once, whereas the page reads the changes from its event log later.
  */
-import { type Instant, START, instant, ok } from "../../../../viewer/core/base/index.ts";
-import { type ClusterChange, isIsolated, isNews } from "../../../../viewer/core/cluster/index.ts";
-import { createEventLog, type Note } from "../../../../viewer/core/event-log/index.ts";
+import { type Instant, START, instant, ok } from "#viewer/core/base/index.ts";
+import { type ClusterChange, isIsolated, isNews } from "#viewer/core/cluster/index.ts";
+import { createEventLog, type Note } from "#viewer/core/event-log/index.ts";
 import type { StreamState } from "../../stream/stream-state/index.ts";
-import {
-  type DecodeResult,
-  type Message,
-  electionKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
+import { type DecodeResult, type Message, electionKindOf } from "#viewer/core/protocol/index.ts";
 import type { HistoryBuilder } from "../detect/tracks/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
 import { Intake, type IntakeListener, type IntakeOptions } from "./intake.ts";

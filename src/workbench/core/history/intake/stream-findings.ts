@@ -2,17 +2,13 @@
  * Finds the problems that a stream's messages show. It has the one list of detectors, tells each of
  * them what arrives, and gathers what they find. The page and the commands read the same findings.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { StreamFinding, StreamKind } from "../../problems/index.ts";
-import {
-  type ClusterChange,
-  hasSameStatus,
-  isTakingPart,
-} from "../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { type ClusterChange, hasSameStatus, isTakingPart } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { type MessageTime, elapsed } from "../../stream/failure-detector/index.ts";
 import type { StreamState } from "../../stream/stream-state/index.ts";
-import { type Message, originTraits } from "../../../../viewer/core/protocol/index.ts";
+import { type Message, originTraits } from "#viewer/core/protocol/index.ts";
 import { PARTITION_NODES_LIMIT } from "../../stream/partitions/index.ts";
 import type { Detector } from "../detect/findings/findings.ts";
 import { Quota } from "../detect/findings/quota.ts";

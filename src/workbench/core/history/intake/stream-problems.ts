@@ -19,13 +19,13 @@ import {
   isLearner,
   isSingleExporter,
   isTakingPart,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type Problem,
   type ReportedProblem,
   habitsOf,
   originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { EventLogHistory } from "./event-log-history.ts";
 import {
   type Absence,

@@ -1,11 +1,11 @@
 /** Follows every plain field of a node from the wire to the present, the past and a snapshot. */
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { markStale, snapshotFrame } from "../../../../viewer/core/cluster/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { markStale, snapshotFrame } from "#viewer/core/cluster/index.ts";
 import { Journal } from "../../stream/journal/index.ts";
 import { StreamState } from "../../stream/stream-state/index.ts";
-import { decode } from "../../../../viewer/core/protocol/index.ts";
-import { NODE_FIELD_TYPES } from "../../../../viewer/core/protocol/node-fields.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { NODE_FIELD_TYPES } from "#viewer/core/protocol/node-fields.ts";
 import { PastStreamState } from "./past-stream-state.ts";
 
 const VALUES = { string: ["first", "second"], number: [1.5, 0], boolean: [true, false] };

@@ -3,8 +3,8 @@
  * whenever it has to go back; this reads each segment of the journal once, and keeps every cluster.
  * It doesn't see what the journal gets afterwards, so make one for each job.
  */
-import { type Instant, entryOf, firstIndexWhere } from "../../../../viewer/core/base/index.ts";
-import { type Cluster, EMPTY_CLUSTER } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant, entryOf, firstIndexWhere } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER } from "#viewer/core/cluster/index.ts";
 import { type JournalSegment, type Journal, SegmentReader } from "../../stream/journal/index.ts";
 import type { ConnectionStatus } from "../../stream/stream-state/index.ts";
 import { replay, segmentAt } from "./past-stream-state.ts";

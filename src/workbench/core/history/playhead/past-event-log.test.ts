@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../viewer/core/event-log/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { createPastEventLog } from "./past-event-log.ts";
 
 it("still knows when the last record came, if that one is forgotten itself", () => {

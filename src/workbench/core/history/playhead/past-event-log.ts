@@ -2,13 +2,8 @@
  * A read-only view of the event log that ends at the playhead. It grows when the playhead moves
  * forwards and is cut when it moves back, so code written for the live log can show the past.
  */
-import {
-  type Instant,
-  assert,
-  instant,
-  firstIndexWhere,
-} from "../../../../viewer/core/base/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { type Instant, assert, instant, firstIndexWhere } from "#viewer/core/base/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { PastTraffic } from "./past-traffic.ts";
 
 interface PastEventLog extends EventLog {

@@ -2,13 +2,13 @@
 import * as fc from "fast-check";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SharedMemory } from "../../stream/journal/journal.ts";
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { Journal } from "../../stream/journal/index.ts";
 import { StreamState } from "../../stream/stream-state/index.ts";
-import { type DecodeResult, decode, encode } from "../../../../viewer/core/protocol/index.ts";
-import { anyMessage } from "../../../../../tests/support/core/index.ts";
+import { type DecodeResult, decode, encode } from "#viewer/core/protocol/index.ts";
+import { anyMessage } from "#tests/support/core/index.ts";
 import { PastStreamState } from "./past-stream-state.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 /** A frame, or a new status of the connection. */
 interface Received {

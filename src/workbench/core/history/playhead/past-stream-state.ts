@@ -1,12 +1,7 @@
 /** Rebuilds an earlier stream state from the last copy in the journal and what came since. */
-import {
-  type Instant,
-  JUST_MS,
-  firstIndexWhere,
-  instant,
-} from "../../../../viewer/core/base/index.ts";
-import { type Cluster, isNews } from "../../../../viewer/core/cluster/index.ts";
-import type { DecodeResult } from "../../../../viewer/core/protocol/index.ts";
+import { type Instant, JUST_MS, firstIndexWhere, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, isNews } from "#viewer/core/cluster/index.ts";
+import type { DecodeResult } from "#viewer/core/protocol/index.ts";
 import {
   SegmentReader,
   type JournalEntry,

@@ -2,7 +2,7 @@
  * Counts the messages up to the playhead. It stores checkpoints of the counts, so that a seek only
  * has to count from the nearest one.
  */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   NO_EDGE,
   isLostAt,
@@ -10,7 +10,7 @@ import {
   type EventLog,
   type TrafficCounts,
   NEVER_ARRIVED,
-} from "../../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/event-log/index.ts";
 
 /** The number of records between two checkpoints. It is raised if there are many edges. */
 const STEP = 16_384;

@@ -1,6 +1,6 @@
 /** Moves the playhead: at a speed, or by steps. The wall clock is passed in. */
-import { type Instant, clamp, instant } from "../../../../viewer/core/base/index.ts";
-import { type EventLog, RECORD } from "../../../../viewer/core/event-log/index.ts";
+import { type Instant, clamp, instant } from "#viewer/core/base/index.ts";
+import { type EventLog, RECORD } from "#viewer/core/event-log/index.ts";
 
 export interface Loop {
   readonly from: Instant;

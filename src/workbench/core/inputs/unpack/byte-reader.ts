@@ -2,7 +2,7 @@
  * Reads a stream of bytes in pieces of any length, and can look ahead. If the stream fails, the
  * error is thrown only after the bytes before it have been read.
  */
-import { joinBytes } from "../../../../viewer/core/base/index.ts";
+import { joinBytes } from "#viewer/core/base/index.ts";
 import { TRUNCATED, InputError } from "../input-types.ts";
 
 const NOTHING: Uint8Array = new Uint8Array();

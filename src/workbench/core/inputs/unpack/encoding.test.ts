@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { fileOf, readInputs } from "../../../../../tests/support/core/index.ts";
+import { fileOf, readInputs } from "#tests/support/core/index.ts";
 import { PieceDecoder, decodeText } from "./encoding.ts";
 
 const LINE = '{"level":"info","ts":"2026-01-05T10:00:01.2Z","msg":"zoë became leader at term 2"}\n';

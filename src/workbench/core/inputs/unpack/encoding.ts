@@ -1,5 +1,5 @@
 /** Turns bytes into text. A byte order mark chooses UTF-16; any other text is UTF-8. */
-import { type Result, fail, joinBytes, ok } from "../../../../viewer/core/base/index.ts";
+import { type Result, fail, joinBytes, ok } from "#viewer/core/base/index.ts";
 import type { ByteReader } from "./byte-reader.ts";
 
 const MARK_BYTES = 2;

@@ -1,5 +1,5 @@
 /** The part of time that the timeline or the sequence view shows, and how it zooms and pans. */
-import { type Instant, clamp, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, clamp, instant } from "#viewer/core/base/index.ts";
 
 export interface TimeWindow {
   readonly from: Instant;

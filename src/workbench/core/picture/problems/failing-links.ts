@@ -1,8 +1,8 @@
 /** Chooses the failing links that the graph shows, lays them out and paints them. */
-import { clamp, type Point } from "../../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import type { FailingLink, LinkFault } from "../../../../viewer/core/protocol/index.ts";
-import type { LineEnds, Pen } from "../../../../viewer/core/picture/pen/pen.ts";
+import { clamp, type Point } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { FailingLink, LinkFault } from "#viewer/core/protocol/index.ts";
+import type { LineEnds, Pen } from "#viewer/core/picture/pen/pen.ts";
 import {
   type FailingLinks,
   type PictureInput,
@@ -11,10 +11,10 @@ import {
   type SceneStamp,
   wireBetween,
   type LinkTag,
-} from "../../../../viewer/core/picture/scene/index.ts";
-import { PALETTES, crossPath } from "../../../../viewer/core/picture/theme/index.ts";
-import { DETAIL_SIZE, isFree, textWidth } from "../../../../viewer/core/picture/labels/index.ts";
-import type { Box, LayoutBounds } from "../../../../viewer/core/picture/layout/index.ts";
+} from "#viewer/core/picture/scene/index.ts";
+import { PALETTES, crossPath } from "#viewer/core/picture/theme/index.ts";
+import { DETAIL_SIZE, isFree, textWidth } from "#viewer/core/picture/labels/index.ts";
+import type { Box, LayoutBounds } from "#viewer/core/picture/layout/index.ts";
 import { PROBLEM_COLORS } from "./problem-look.ts";
 
 /**

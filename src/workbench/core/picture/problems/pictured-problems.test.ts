@@ -1,14 +1,14 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createPictureFixture } from "../../../../../tests/support/core/picture-fixture.ts";
-import { problem } from "../../../../../tests/support/core/problem-fixture.ts";
-import type { LinkFault, Problem } from "../../../../viewer/core/protocol/index.ts";
-import type { Box } from "../../../../viewer/core/picture/layout/index.ts";
+import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
+import { problem } from "#tests/support/core/problem-fixture.ts";
+import type { LinkFault, Problem } from "#viewer/core/protocol/index.ts";
+import type { Box } from "#viewer/core/picture/layout/index.ts";
 import {
   type PictureInput,
   type Scene,
   createSceneComposer,
-} from "../../../../viewer/core/picture/scene/index.ts";
+} from "#viewer/core/picture/scene/index.ts";
 import { picturedProblems } from "./pictured-problems.ts";
 
 /** `links`: such as “ab refused”, for a that is refused by b. */

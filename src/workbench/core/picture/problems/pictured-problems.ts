@@ -2,10 +2,10 @@
  * Turns ongoing problems into what the graph shows of them: a line under members' names, and
  * failing links.
  */
-import { memoizeWeak } from "../../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import { worstFirst } from "../../stream/analysis/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
-import type { PicturedProblems } from "../../../../viewer/core/picture/scene/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import type { PicturedProblems } from "#viewer/core/picture/scene/index.ts";
 import { composeFailingLinks } from "./failing-links.ts";
 import { explainsAbsence, problemLabel } from "./problem-look.ts";
 

@@ -1,7 +1,7 @@
 /** What the graph and the timeline share in showing problems: words and colours. */
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
-import type { ThemeName } from "../../../../viewer/core/picture/theme/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
 
 /**
  * The fill (`soft`) and outline (`line`) of a problem's tag or band. A test compares them with the

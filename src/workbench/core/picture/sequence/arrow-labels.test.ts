@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createSequenceFixture } from "../../../../../tests/support/core/sequence-fixture.ts";
+import { createSequenceFixture } from "#tests/support/core/sequence-fixture.ts";
 import { ArrowLabels } from "./arrow-labels.ts";
 
 it.each(["a", "c"])("the label of %s's replies stands between the lanes of its arrow", (sender) => {

@@ -1,15 +1,12 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { instant, randomFrom } from "../../../../viewer/core/base/index.ts";
-import { NO_EDGE, RECORD } from "../../../../viewer/core/event-log/index.ts";
+import { instant, randomFrom } from "#viewer/core/base/index.ts";
+import { NO_EDGE, RECORD } from "#viewer/core/event-log/index.ts";
 import { MAX_ARROWS, divisionMs } from "./compose-arrows.ts";
-import {
-  arrowsOf,
-  createSequenceFixture,
-} from "../../../../../tests/support/core/sequence-fixture.ts";
+import { arrowsOf, createSequenceFixture } from "#tests/support/core/sequence-fixture.ts";
 import { arrowUnder, laneUnder } from "./sequence-hit.ts";
 import { arrowText } from "./sequence-text.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const THREE = { a: "leader", b: "follower", c: "follower" };
 

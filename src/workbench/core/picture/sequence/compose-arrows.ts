@@ -2,9 +2,9 @@
  * Composes the sequence view's arrows for a time range. It reads the events twice: first to count
  * the repeats that are bundled into one arrow, and then to place the arrows.
  */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { recordsLaterLost } from "../../history/tell/election-replay/index.ts";
-import { readsAsReply } from "../../../../viewer/core/protocol/index.ts";
+import { readsAsReply } from "#viewer/core/protocol/index.ts";
 import {
   type EventLog,
   NO_EDGE,
@@ -13,14 +13,14 @@ import {
   RECORD,
   VOTE,
   isLostAt,
-} from "../../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/event-log/index.ts";
 import {
   DEFAULT_FLIGHT_MS,
   flightProgress,
   longestFlightMs,
   replyDelayMs,
   replyWaitMs,
-} from "../../../../viewer/core/picture/scene/index.ts";
+} from "#viewer/core/picture/scene/index.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
 import type { EventMatcher } from "./event-matcher.ts";
 import {

@@ -2,10 +2,10 @@
  * Composes the sequence view from the event log, the time window, the nodes and the search. Its
  * only state is caches.
  */
-import { type CutName, nameCutter } from "../../../../viewer/core/cluster/index.ts";
+import { type CutName, nameCutter } from "#viewer/core/cluster/index.ts";
 import { type DayShift, clockText, ticksOf } from "../axis/ticks.ts";
-import { type Instant, type Size, instant } from "../../../../viewer/core/base/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { type Instant, type Size, instant } from "#viewer/core/base/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import {
   type SequenceAxes,
   ArrowComposer,
@@ -25,7 +25,7 @@ import {
   createArrows,
 } from "./sequence-scene.ts";
 import { type TimeWindow, spanOf } from "../axis/time-window.ts";
-import { looksOf } from "../../../../viewer/core/picture/theme/index.ts";
+import { looksOf } from "#viewer/core/picture/theme/index.ts";
 
 export interface SequenceInput {
   readonly eventLog: EventLog;

@@ -3,8 +3,8 @@
  * in flat arrays, so that even a hundred thousand events are filtered quickly.
  */
 import type { EventLogHistory } from "../../history/intake/index.ts";
-import { OUTCOME, type EventLog } from "../../../../viewer/core/event-log/index.ts";
-import { familyOf, isReply, requestKindOf } from "../../../../viewer/core/protocol/index.ts";
+import { OUTCOME, type EventLog } from "#viewer/core/event-log/index.ts";
+import { familyOf, isReply, requestKindOf } from "#viewer/core/protocol/index.ts";
 import { type SequenceSearch, type SearchCondition, termRangeOf } from "./sequence-search.ts";
 
 export interface EventMatcher {

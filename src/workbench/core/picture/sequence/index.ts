@@ -35,7 +35,7 @@ export {
 } from "./arrow-shapes.ts";
 export { arrowText, laneText } from "./sequence-text.ts";
 export { type TimeWindow, spanOf } from "../axis/time-window.ts";
-export { type CutName, lettersThatFit } from "../../../../viewer/core/cluster/index.ts";
+export { type CutName, lettersThatFit } from "#viewer/core/cluster/index.ts";
 export { type PlacedRow, type RowsScene, composeRows, rowText } from "./rows/compose-rows.ts";
 export type { SequenceRow } from "./rows/row.ts";
 export type { RowWord } from "./rows/row-marks.ts";

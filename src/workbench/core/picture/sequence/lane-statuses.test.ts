@@ -1,9 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import {
-  createSequenceFixture,
-  linesOf,
-} from "../../../../../tests/support/core/sequence-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { createSequenceFixture, linesOf } from "#tests/support/core/sequence-fixture.ts";
 
 const FIVE = { a: "leader", b: "follower", c: "follower" };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createSequenceFixture } from "../../../../../tests/support/core/sequence-fixture.ts";
+import { createSequenceFixture } from "#tests/support/core/sequence-fixture.ts";
 
 const SIZE = { width: 480, height: 656 };
 

@@ -2,24 +2,10 @@
  * Writes short remarks beside the lanes of the sequence view: “goes down”, “candidate”, “wins”, and
  * clients' requests. Only changes that the source reported get one, and only where there is room.
  */
-import {
-  type Instant,
-  duration,
-  instant,
-  formatDuration,
-} from "../../../../viewer/core/base/index.ts";
-import { statusOf } from "../../../../viewer/core/cluster/index.ts";
-import {
-  type KnownKind,
-  followsLeader,
-  isCampaigning,
-} from "../../../../viewer/core/protocol/index.ts";
-import {
-  OUTCOME,
-  RECORD,
-  type EventLog,
-  type RequestNote,
-} from "../../../../viewer/core/event-log/index.ts";
+import { type Instant, duration, instant, formatDuration } from "#viewer/core/base/index.ts";
+import { statusOf } from "#viewer/core/cluster/index.ts";
+import { type KnownKind, followsLeader, isCampaigning } from "#viewer/core/protocol/index.ts";
+import { OUTCOME, RECORD, type EventLog, type RequestNote } from "#viewer/core/event-log/index.ts";
 import type {
   SequenceLane,
   SequenceScene,

@@ -1,10 +1,6 @@
 /** Finds the notes about clients' requests in a time window, reading each record only once. */
-import { firstIndexWhere } from "../../../../viewer/core/base/index.ts";
-import {
-  type EventLog,
-  RECORD,
-  type RequestNote,
-} from "../../../../viewer/core/event-log/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
+import { type EventLog, RECORD, type RequestNote } from "#viewer/core/event-log/index.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
 
 /** The most notes of one window: the newest. More would find no room. */

@@ -1,5 +1,5 @@
 /** Finds the arrow or node under a point of the sequence view. */
-import type { Point } from "../../../../viewer/core/base/index.ts";
+import type { Point } from "#viewer/core/base/index.ts";
 import { ARROW_FLAG, type Arrows, type SequenceScene, type Rect } from "./sequence-scene.ts";
 
 /** The distance in pixels at which an arrow or a line is hit. */

@@ -1,5 +1,5 @@
 /** Composes a node's lane: its position, and the segments that show its status over time. */
-import { type Instant, START } from "../../../../viewer/core/base/index.ts";
+import { type Instant, START } from "#viewer/core/base/index.ts";
 import {
   ABSENT,
   type NodeTrack,

@@ -2,12 +2,12 @@
  * The sequence view as data, in CSS pixels: a lane for each node, an arrow for each event. The
  * composer decides what is drawn; the canvas, the SVG export and the hit test only read it.
  */
-import type { RequestNote } from "../../../../viewer/core/event-log/index.ts";
-import type { CutName, NodeStatus } from "../../../../viewer/core/cluster/index.ts";
-import type { Instant, Size } from "../../../../viewer/core/base/index.ts";
+import type { RequestNote } from "#viewer/core/event-log/index.ts";
+import type { CutName, NodeStatus } from "#viewer/core/cluster/index.ts";
+import type { Instant, Size } from "#viewer/core/base/index.ts";
 import type { DayShift, Tick } from "../axis/ticks.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
-import type { LookOf } from "../../../../viewer/core/picture/theme/index.ts";
+import type { LookOf } from "#viewer/core/picture/theme/index.ts";
 
 /** A node's status on its lane. It is `absent` while the node is not in the cluster. */
 export type LaneStatus = NodeStatus | "absent";

@@ -1,10 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  arrowsOf,
-  createSequenceFixture,
-} from "../../../../../tests/support/core/sequence-fixture.ts";
-import { readDetails } from "../../../../viewer/core/protocol/details.ts";
+import { arrowsOf, createSequenceFixture } from "#tests/support/core/sequence-fixture.ts";
+import { readDetails } from "#viewer/core/protocol/details.ts";
 import { MAX_SEARCH_LENGTH, parseSearch, quotedForSearch } from "./sequence-search.ts";
 
 function gestures(text: string): unknown {

@@ -2,8 +2,8 @@
  * Parses the sequence view's search, such as `kind:append-entries from:node-2` or plain words. A
  * minus in front of a condition excludes what matches it.
  */
-import { type Result, fail, ok, displayText } from "../../../../viewer/core/base/index.ts";
-import type { DeliveryOutcome } from "../../../../viewer/core/protocol/index.ts";
+import { type Result, fail, ok, displayText } from "#viewer/core/base/index.ts";
+import type { DeliveryOutcome } from "#viewer/core/protocol/index.ts";
 
 const SEARCH_KEYS = ["kind", "from", "to", "node", "outcome", "term"] as const;
 type SearchKey = (typeof SEARCH_KEYS)[number];

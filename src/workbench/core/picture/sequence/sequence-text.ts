@@ -1,7 +1,7 @@
 /** Describes an arrow in a sentence: kind, sender, receiver, time and latency. */
 import { type DayShift, clockText } from "../axis/ticks.ts";
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import { statusText } from "../../../../viewer/core/picture/theme/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import { statusText } from "#viewer/core/picture/theme/index.ts";
 import { ARROW_FLAG, type Arrows, type SequenceLane } from "./sequence-scene.ts";
 
 /** The kinds of message whose names form a plural with “s”. */

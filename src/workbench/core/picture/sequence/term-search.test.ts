@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createTimelineFixture } from "../../../../../tests/support/core/timeline-fixture.ts";
+import { createTimelineFixture } from "#tests/support/core/timeline-fixture.ts";
 import { STATUS_BY_PRIORITY } from "../../history/detect/tracks/index.ts";
 import { EventLogHistory } from "../../history/intake/index.ts";
 import { createEventMatcher } from "./event-matcher.ts";

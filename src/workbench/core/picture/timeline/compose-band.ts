@@ -2,9 +2,9 @@
  * Composes the band at the top of the timeline, above the nodes' lanes. It shows who led, and what
  * was wrong.
  */
-import { duration } from "../../../../viewer/core/base/index.ts";
+import { duration } from "#viewer/core/base/index.ts";
 import { type Bound, boundOf, lengthText } from "../../history/detect/incidents/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
 import { type ProblemRange, firstRangeAfter } from "./timeline-problems.ts";
 import type { Timeline } from "./read-timeline.ts";

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { composed, read } from "../../../../../tests/support/core/composed-fixture.ts";
-import { NOON, problem } from "../../../../../tests/support/core/problem-fixture.ts";
-import { createTimelineFixture } from "../../../../../tests/support/core/timeline-fixture.ts";
-import { type Problem, shiftProblem } from "../../../../viewer/core/protocol/index.ts";
+import { composed, read } from "#tests/support/core/composed-fixture.ts";
+import { NOON, problem } from "#tests/support/core/problem-fixture.ts";
+import { createTimelineFixture } from "#tests/support/core/timeline-fixture.ts";
+import { type Problem, shiftProblem } from "#viewer/core/protocol/index.ts";
 import { windowPlacing } from "../axis/time-window.ts";
 import { labelStart, problemUnder } from "./compose-problems.ts";
 import type { TimelineInput } from "./compose-timeline.ts";

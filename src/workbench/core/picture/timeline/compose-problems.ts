@@ -2,8 +2,8 @@
  * Composes the coloured bands that show problems on the timeline. A member's problem lies behind
  * its lane, and one of the whole cluster around the band of leaders.
  */
-import { type Point, displayText } from "../../../../viewer/core/base/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import { type Point, displayText } from "#viewer/core/base/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
 import { problemBars, withoutOverlap } from "./compose-band.ts";
 import type { TimelineColumns } from "./timeline-columns.ts";

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { windowPlacing } from "../axis/time-window.ts";
-import { decode } from "../../../../viewer/core/protocol/index.ts";
-import { captureFrames } from "../../../../../tests/support/core/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { captureFrames } from "#tests/support/core/index.ts";
 import { measureTimeline } from "./compose-timeline.ts";
-import { SIZE, composed, read } from "../../../../../tests/support/core/composed-fixture.ts";
+import { SIZE, composed, read } from "#tests/support/core/composed-fixture.ts";
 import {
   type TimelineFixture,
   createTimelineFixture,
-} from "../../../../../tests/support/core/timeline-fixture.ts";
+} from "#tests/support/core/timeline-fixture.ts";
 import { adjacentIncident, timelineIncidentsOf } from "./timeline-incidents.ts";
 import { instantText } from "./instant-text.ts";
 import { ROW_PX } from "./timeline-rows.ts";

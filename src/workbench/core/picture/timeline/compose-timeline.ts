@@ -1,8 +1,8 @@
 /** Composes the timeline. The cost depends on columns and nodes, not on how much happened. */
-import { type CutName, nameCutter } from "../../../../viewer/core/cluster/index.ts";
+import { type CutName, nameCutter } from "#viewer/core/cluster/index.ts";
 import { type DayShift, clockText, ticksOf } from "../axis/ticks.ts";
 import { type TimeWindow, spanOf } from "../axis/time-window.ts";
-import type { Size } from "../../../../viewer/core/base/index.ts";
+import type { Size } from "#viewer/core/base/index.ts";
 import { composeBand, withoutOverlap } from "./compose-band.ts";
 import { composeProblemBands } from "./compose-problems.ts";
 import { NO_PROBLEMS, type TimelineProblems } from "./timeline-problems.ts";

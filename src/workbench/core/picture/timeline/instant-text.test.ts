@@ -1,12 +1,12 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { assess, isTakingPart } from "../../../../viewer/core/cluster/index.ts";
-import type { Message } from "../../../../viewer/core/protocol/index.ts";
-import { SEED } from "../../../../../tests/support/core/index.ts";
-import { read } from "../../../../../tests/support/core/composed-fixture.ts";
+import { assess, isTakingPart } from "#viewer/core/cluster/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
+import { SEED } from "#tests/support/core/index.ts";
+import { read } from "#tests/support/core/composed-fixture.ts";
 import { instantText } from "./instant-text.ts";
-import { createTimelineFixture } from "../../../../../tests/support/core/timeline-fixture.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { createTimelineFixture } from "#tests/support/core/timeline-fixture.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const stateOf = (all: Readonly<Record<string, string>>): Message => ({
   type: "state",

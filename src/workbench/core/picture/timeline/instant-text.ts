@@ -9,9 +9,9 @@ import {
   duration,
   groupBy,
   formatDuration,
-} from "../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import { type TimelineIncidents, rangeAt } from "./timeline-incidents.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
 import { NO_PROBLEMS, problemsAt } from "./timeline-problems.ts";
 import type { Timeline } from "./read-timeline.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { statusCodeOf } from "../../history/detect/tracks/node-tracks.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,
@@ -9,14 +9,14 @@ import {
   isCutOff,
   leadersOf,
   reduce,
-} from "../../../../viewer/core/cluster/index.ts";
-import { type Message, decode } from "../../../../viewer/core/protocol/index.ts";
-import { anyMessage, captureFrames } from "../../../../../tests/support/core/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Message, decode } from "#viewer/core/protocol/index.ts";
+import { anyMessage, captureFrames } from "#tests/support/core/index.ts";
 import {
   type TimelineFixture,
   type TimelineEvent,
   createTimelineFixture,
-} from "../../../../../tests/support/core/timeline-fixture.ts";
+} from "#tests/support/core/timeline-fixture.ts";
 import { Timeline } from "./read-timeline.ts";
 import {
   ABSENT,
@@ -27,7 +27,7 @@ import {
   isMemberCode,
 } from "../../history/detect/tracks/index.ts";
 import { EventLogHistory } from "../../history/intake/index.ts";
-import { shortOrLong } from "../../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");
 

@@ -1,5 +1,5 @@
 /** What the timeline shows of a history: a lane for each member, and who led. */
-import { type Instant, START, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
 import {
   ABSENT,
   CUT_OFF,
@@ -8,7 +8,7 @@ import {
   type NodeTracks,
 } from "../../history/detect/tracks/index.ts";
 import type { EventLogHistory } from "../../history/intake/index.ts";
-import type { ClusterSnapshot } from "../../../../viewer/core/event-log/index.ts";
+import type { ClusterSnapshot } from "#viewer/core/event-log/index.ts";
 
 const NO_MEMBER = (1 << ABSENT) | (1 << GHOST);
 

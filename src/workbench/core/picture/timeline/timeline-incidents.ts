@@ -1,5 +1,5 @@
 /** The incidents that the timeline marks: no leader, two leaders, no majority, no connection. */
-import { type Instant, firstIndexWhere } from "../../../../viewer/core/base/index.ts";
+import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
 import {
   type BandLook,
   type Bound,

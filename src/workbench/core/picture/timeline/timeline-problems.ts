@@ -2,9 +2,9 @@
  * Assigns a source's problems to the rows of the timeline. Where problems overlap in a row, the
  * worst one is shown.
  */
-import { firstIndexWhere, entryOf } from "../../../../viewer/core/base/index.ts";
+import { firstIndexWhere, entryOf } from "#viewer/core/base/index.ts";
 import { stopsWrites, worstFirst } from "../../stream/analysis/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 
 /** A time in which this problem is the worst in its row. The ranges of a row are sorted by time. */
 export interface ProblemRange {

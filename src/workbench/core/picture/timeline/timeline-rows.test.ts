@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { composed } from "../../../../../tests/support/core/composed-fixture.ts";
-import { createTimelineFixture } from "../../../../../tests/support/core/timeline-fixture.ts";
+import { composed } from "#tests/support/core/composed-fixture.ts";
+import { createTimelineFixture } from "#tests/support/core/timeline-fixture.ts";
 
 const MEMBERS = ["a", "b", "c", "d", "e"];
 

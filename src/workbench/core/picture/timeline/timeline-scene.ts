@@ -1,7 +1,7 @@
 /** The timeline as data, in CSS pixels and whole columns. */
-import type { CutName } from "../../../../viewer/core/cluster/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
-import type { Size } from "../../../../viewer/core/base/index.ts";
+import type { CutName } from "#viewer/core/cluster/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
+import type { Size } from "#viewer/core/base/index.ts";
 import type { BandLook } from "../../history/detect/incidents/index.ts";
 
 export interface TimelineStrip {

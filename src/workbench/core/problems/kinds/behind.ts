@@ -1,5 +1,5 @@
 /** The problem that a member's log doesn't keep up with the leader's. */
-import { plural } from "../../../../viewer/core/base/index.ts";
+import { plural } from "#viewer/core/base/index.ts";
 import { memberList, progress, step } from "../commands.ts";
 import type { KindOfProblem } from "../finding.ts";
 

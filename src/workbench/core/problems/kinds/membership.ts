@@ -1,5 +1,5 @@
 /** The kinds of problem in which a server and the member list disagree. */
-import { displayText } from "../../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { memberList, status, step, clusterIds, storedIds } from "../commands.ts";
 import type { KindOfProblem, Case } from "../finding.ts";
 

@@ -3,7 +3,7 @@
  * with `detail: "slow"` advances too slowly. `others` holds the leader, and `amount` is the number
  * of waiting entries. With `detail: "stalled"` the leader appends none, so none is seen to wait.
  */
-import { countOf, plural } from "../../../../viewer/core/base/index.ts";
+import { countOf, plural } from "#viewer/core/base/index.ts";
 import { progress, step } from "../commands.ts";
 import type { Case, KindOfProblem } from "../finding.ts";
 

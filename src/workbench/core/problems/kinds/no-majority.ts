@@ -9,9 +9,9 @@
  * - `out of reach`: an exporter hears too few members. `out of sight`: the same, and it doesn't lead.
  * - Any other text is a whole sentence, and is shown as it is.
  */
-import { countOf, displayText, listOf, plural } from "../../../../viewer/core/base/index.ts";
-import { majorityOf } from "../../../../viewer/core/cluster/index.ts";
-import type { NextStep } from "../../../../viewer/core/protocol/index.ts";
+import { countOf, displayText, listOf, plural } from "#viewer/core/base/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
+import type { NextStep } from "#viewer/core/protocol/index.ts";
 import { riskyStep, status, statusOfOthers, step, replicaList } from "../commands.ts";
 import type { Case, KindOfProblem, AffectedGroups, ProblemWords } from "../finding.ts";
 

@@ -5,7 +5,7 @@
  * - `replica`: like `disk`, but it stops only the groups that depend on this member.
  * - `account`: the limit of the account named in `sender`.
  */
-import { displayText } from "../../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import { curl, etcdctl, metric, step, spaceLeft } from "../commands.ts";
 import type { KindOfProblem, Occurrence } from "../finding.ts";
 

@@ -1,5 +1,5 @@
 /** The kinds of problem in which a member works, but is slow, late or out of step. */
-import { countOf, plural } from "../../../../viewer/core/base/index.ts";
+import { countOf, plural } from "#viewer/core/base/index.ts";
 import { metric, step } from "../commands.ts";
 import type { KindOfProblem } from "../finding.ts";
 

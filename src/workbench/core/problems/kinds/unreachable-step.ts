@@ -2,8 +2,8 @@
  * Chooses what to check next about a member that does not answer. `unreachable.ts` has the words of
  * that problem, and explains the values of `detail`.
  */
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import type { NextStep } from "../../../../viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { NextStep } from "#viewer/core/protocol/index.ts";
 import {
   lookUp,
   memberList,

@@ -22,7 +22,7 @@ import {
   groupBy,
   listOf,
   plural,
-} from "../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import type { Case, Complaints, KindOfProblem, ProblemWords, Setup } from "../finding.ts";
 import { GONE_MS, chooseUnreachableStep } from "./unreachable-step.ts";
 

@@ -11,8 +11,8 @@ import {
   isUnreachable,
   lastLeaderOf,
   isFromLogs,
-} from "../../../../viewer/core/cluster/index.ts";
-import type { ClusterState, Problem } from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { ClusterState, Problem } from "#viewer/core/protocol/index.ts";
 import { causesFirst, worstFirst } from "./problem-order.ts";
 
 /** What became of the last leader, or what tells rival leaders apart. */

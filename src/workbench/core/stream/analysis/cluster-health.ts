@@ -5,7 +5,7 @@
  * For example, five voters are up and a leads, but a problem says that e has lost its vote. The
  * state is `degraded`, with 4 voters `working`, 1 `lost` and 1 `spare`.
  */
-import { countOf, listOf } from "../../../../viewer/core/base/index.ts";
+import { countOf, listOf } from "#viewer/core/base/index.ts";
 import {
   type Assessment,
   type Cluster,
@@ -23,14 +23,14 @@ import {
   seesOnlyMinority,
   unheardStatelessPeers,
   isFromLogs,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type ClusterState,
   type Effect,
   type Problem,
   STATES,
   originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 export { type ClusterState, STATES };
 

@@ -1,11 +1,6 @@
 import { describe, expect, it, test } from "vitest";
-import { duration, instant } from "../../../../viewer/core/base/index.ts";
-import {
-  type Cluster,
-  EMPTY_CLUSTER,
-  markStale,
-  reduce,
-} from "../../../../viewer/core/cluster/index.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER, markStale, reduce } from "#viewer/core/cluster/index.ts";
 import { describeSituation } from "./health.ts";
 import { assessSituation } from "./situation.ts";
 

@@ -3,13 +3,8 @@
  * wrong, how many voters are up, and how many may fail. The verdict itself is made in
  * `situation.ts`.
  */
-import {
-  type Duration,
-  displayText,
-  since,
-  formatDuration,
-} from "../../../../viewer/core/base/index.ts";
-import { majorityOf, nameOf, isFromLogs } from "../../../../viewer/core/cluster/index.ts";
+import { type Duration, displayText, since, formatDuration } from "#viewer/core/base/index.ts";
+import { majorityOf, nameOf, isFromLogs } from "#viewer/core/cluster/index.ts";
 import { noLeaderTextOf } from "./no-leader-text.ts";
 import { absenceClause, briefsOf, candidatesText, causeText, leadersText } from "./reasons.ts";
 import { type Situation, isHearsay } from "./situation.ts";

@@ -1,12 +1,12 @@
 /** The doubt about leaders that a new connection finds listed together. One of them may be dead. */
-import { type Instant, START, groupDigits, listOf } from "../../../../viewer/core/base/index.ts";
+import { type Instant, START, groupDigits, listOf } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
   JUDGED_NODES_LIMIT,
   nameOf,
-} from "../../../../viewer/core/cluster/index.ts";
-import { FIRST_CALLS_MS, listsLate } from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { FIRST_CALLS_MS, listsLate } from "#viewer/core/protocol/index.ts";
 import type { MissingEvidence } from "./cluster-health.ts";
 
 /** From the opening of the connection to the instant in view. */

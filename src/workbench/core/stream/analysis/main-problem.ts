@@ -1,8 +1,8 @@
 /**
  * Chooses the problem that best explains why, and since when, a cluster with a leader is unhealthy.
  */
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import type { Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import { causesFirst } from "./problem-order.ts";
 import type { ClusterState } from "./cluster-health.ts";
 

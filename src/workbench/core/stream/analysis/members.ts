@@ -12,8 +12,8 @@ import {
   majorityOf,
   seesOnlyMinority,
   isFromLogs,
-} from "../../../../viewer/core/cluster/index.ts";
-import { habitsOf } from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { habitsOf } from "#viewer/core/protocol/index.ts";
 
 export interface Members {
   /** The one node that reports to us, if other nodes may see the cluster differently. */

@@ -1,5 +1,5 @@
 /** The words for a time without a leader, which the header, the timeline and the cards share. */
-import { type Cluster, assess, isCutOff } from "../../../../viewer/core/cluster/index.ts";
+import { type Cluster, assess, isCutOff } from "#viewer/core/cluster/index.ts";
 
 /**
  * Says “No working leader” if a node that is cut off still claims to lead. That node is drawn as a

@@ -1,5 +1,5 @@
 /** Sorts problems for display. The wording of each kind of problem is in `core/problems`. */
-import { EFFECTS, type Problem } from "../../../../viewer/core/protocol/index.ts";
+import { EFFECTS, type Problem } from "#viewer/core/protocol/index.ts";
 
 /** All kinds of problem, with causes before their effects. */
 const KIND_ORDER = [

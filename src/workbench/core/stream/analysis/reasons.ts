@@ -8,14 +8,9 @@ import {
   displayText,
   groupBy,
   listOf,
-} from "../../../../viewer/core/base/index.ts";
-import {
-  type Cluster,
-  type ClusterNode,
-  isFrozen,
-  nameOf,
-} from "../../../../viewer/core/cluster/index.ts";
-import { type Problem, originTraits } from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/base/index.ts";
+import { type Cluster, type ClusterNode, isFrozen, nameOf } from "#viewer/core/cluster/index.ts";
+import { type Problem, originTraits } from "#viewer/core/protocol/index.ts";
 import type { Cause } from "./causes.ts";
 
 /** Words a cause: “a went down”. */

@@ -12,13 +12,7 @@
  * | a is down, b is a candidate                 | leaderless  | warning, bad past `grace` |
  * | a leads, but a full disk stops writes       | writes-fail | bad                       |
  */
-import {
-  type Duration,
-  type Instant,
-  START,
-  instant,
-  since,
-} from "../../../../viewer/core/base/index.ts";
+import { type Duration, type Instant, START, instant, since } from "#viewer/core/base/index.ts";
 import {
   type Assessment,
   type Cluster,
@@ -27,14 +21,10 @@ import {
   isIsolated,
   seesOnlyMinority,
   isFromLogs,
-} from "../../../../viewer/core/cluster/index.ts";
-import {
-  type Problem,
-  type ReportedProblem,
-  followsLeader,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Problem, type ReportedProblem, followsLeader } from "#viewer/core/protocol/index.ts";
 import { type PartitionLeaders, partitionAmong, partitionLeaders } from "../partitions/index.ts";
-import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
 import { type Cause, fateOfLeader, causesOf, rivalryOf } from "./causes.ts";
 import { type WatchedTime, doubtOfRivals } from "./listed-rivals.ts";
 import { mainProblemOf } from "./main-problem.ts";

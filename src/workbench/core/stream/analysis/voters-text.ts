@@ -1,12 +1,12 @@
 /** Says how many voters and learners are up, and how many more voters may fail. */
-import { countOf } from "../../../../viewer/core/base/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   isCutOff,
   isLearner,
   majorityOf,
   nameOf,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import type { ClusterHealth } from "./cluster-health.ts";
 import { type Situation, isHearsay } from "./situation.ts";
 

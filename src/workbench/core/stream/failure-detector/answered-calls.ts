@@ -9,7 +9,7 @@ import {
   isLeaderKind,
   usualKindOf,
   withoutUnread,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 const LINKS_LIMIT = 4_096;
 

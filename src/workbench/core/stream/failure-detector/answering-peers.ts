@@ -8,13 +8,13 @@ import {
   type KnownNodes,
   JUDGED_NODES_LIMIT,
   isLeading,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   isLeaderReply,
   namesFailure,
   originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { FailureDetector } from "./failure-detector.ts";
 
 /** Returns the change of role that the event shows, if any. `detector` must have read the event. */

@@ -2,8 +2,8 @@
  * Tracks *deposed* leaders: those that have got a reply with a higher term. Some systems, such as
  * pfsd, go on reporting such a node as leader.
  */
-import { type Instant, entryOf } from "../../../../viewer/core/base/index.ts";
-import type { HigherTerm, KnownNodes } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant, entryOf } from "#viewer/core/base/index.ts";
+import type { HigherTerm, KnownNodes } from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   type NodeReport,
@@ -13,7 +13,7 @@ import {
   isReply,
   parseNodeState,
   requestKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 interface Deposal {
   /** A reply with a higher term, which deposes this leader unless it goes on sending as leader. */

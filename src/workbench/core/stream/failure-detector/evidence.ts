@@ -1,17 +1,17 @@
 /** What the rules for leaders are given, and what they return. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterNode,
   type KnownNodes,
   JUDGED_NODES_LIMIT,
   isLeading,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type NodeReport,
   followsLeader,
   originTraits,
   parseNodeState,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { Contact, ContactTable } from "./contact-table.ts";
 
 export type Verdict =

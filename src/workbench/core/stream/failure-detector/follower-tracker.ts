@@ -12,7 +12,7 @@ import {
   usualKindOf,
   namesFailure,
   requestKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   type FollowerStatus,
   UNKNOWN,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { keepAlive } from "../../../../../tests/support/core/messages.ts";
-import { START } from "../../../../viewer/core/base/index.ts";
+import { keepAlive } from "#tests/support/core/messages.ts";
+import { START } from "#viewer/core/base/index.ts";
 import { HeartbeatPace } from "./heartbeats.ts";
 
 it("expects a message every second after the first keep-alive", () => {

@@ -1,6 +1,6 @@
 /** One example for each rule of an interval. */
 import { expect, it } from "vitest";
-import { beats } from "../../../../../tests/support/core/daemon-script.ts";
+import { beats } from "#tests/support/core/daemon-script.ts";
 import { NamedIntervals, IntervalEstimator } from "./interval-estimator.ts";
 
 function intervalOf(...seconds: readonly number[]): IntervalEstimator {

@@ -1,11 +1,11 @@
 /** Says whether a leader's calls have stopped, and when. That alone accuses nobody. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import { type ClusterNode, isIsolated } from "../../../../viewer/core/cluster/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { type ClusterNode, isIsolated } from "#viewer/core/cluster/index.ts";
 import {
   CANDIDATE_INTERVAL_MS,
   LATE_REPORT_MS,
   originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { Calls } from "./calls.ts";
 import type { Evidence } from "./evidence.ts";
 

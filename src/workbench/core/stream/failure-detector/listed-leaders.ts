@@ -10,8 +10,8 @@
  *
  * `losses.ts` then says when the leader was lost.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { ClusterNode } from "../../../../viewer/core/cluster/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { ClusterNode } from "#viewer/core/cluster/index.ts";
 import type { Contact } from "./contact-table.ts";
 import { type Evidence, type Verdict, wasHeard } from "./evidence.ts";
 import { EVIDENCE_MS } from "./interval-estimator.ts";

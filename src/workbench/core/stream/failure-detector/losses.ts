@@ -9,21 +9,21 @@
  * end with the writes, and the exporter's own member may speak for itself. Such a silence is only
  * suspected, until the stream shows that it would have shown the member's messages.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterNode,
   type InterpretedChange,
   isLeading,
   isSilentLeader,
   silentSince,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   CANDIDATE_INTERVAL_MS,
   LATE_REPORT_MS,
   followsLeader,
   listsLate,
   parseNodeState,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   type Evidence,
   claimsToLead,

@@ -1,7 +1,7 @@
 /** Whether followers are found silent, and only then, under many ways of naming messages. */
 import { expect, it } from "vitest";
-import { assert } from "../../../../viewer/core/base/index.ts";
-import { decode } from "../../../../viewer/core/protocol/index.ts";
+import { assert } from "#viewer/core/base/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import { FailureDetector } from "./failure-detector.ts";
 
 const FOLLOWERS = ["beta", "gamma"];

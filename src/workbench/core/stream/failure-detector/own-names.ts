@@ -11,8 +11,8 @@
  * **A reply is named after the call with which its text begins.** So `probe-reply from beta`
  * answers `probe to beta`, and `phase-2-reply` answers `phase-2` but not `phase-3`.
  */
-import { copyString, isObject } from "../../../../viewer/core/base/index.ts";
-import { JUDGED_NODES_LIMIT } from "../../../../viewer/core/cluster/index.ts";
+import { copyString, isObject } from "#viewer/core/base/index.ts";
+import { JUDGED_NODES_LIMIT } from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   KNOWN_KINDS,
@@ -22,7 +22,7 @@ import {
   requestKindOf,
   splitReply,
   withoutUnread,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** If more words than this take turns in one place, they are values. */
 const FEW_WORDS = 5;

@@ -2,19 +2,14 @@
  * Finds the members that have fallen silent in *printed lines*, the output of a program that has no
  * exporter. Such lines show every member at first hand, so a follower can be missed too.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterNode,
   type KnownNodes,
   isLeading,
   isTakingPart,
-} from "../../../../viewer/core/cluster/index.ts";
-import {
-  isLeaderKind,
-  isReply,
-  originTraits,
-  requestKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { isLeaderKind, isReply, originTraits, requestKindOf } from "#viewer/core/protocol/index.ts";
 import type { ContactTable } from "./contact-table.ts";
 import { EVIDENCE_MS } from "./interval-estimator.ts";
 import { LEADER_SILENCE } from "./last-call.ts";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { reportsOf } from "../../../../../tests/support/exporter-stream.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import type { EventMessage, Message } from "../../../../viewer/core/protocol/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
+import { reportsOf } from "#tests/support/exporter-stream.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { EventMessage, Message } from "#viewer/core/protocol/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import { type LeaderTerm, Replies } from "./replies.ts";
 
 const EXCHANGE: readonly Message[] = [

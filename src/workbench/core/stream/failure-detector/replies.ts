@@ -10,12 +10,12 @@
  * Only the protocol's kinds of call are recognised here, in any spelling; `FailureDetector` also
  * learns other names.
  */
-import { type Instant, START } from "../../../../viewer/core/base/index.ts";
+import { type Instant, START } from "#viewer/core/base/index.ts";
 import {
   type InterpretedChange,
   type KnownNodes,
   JUDGED_NODES_LIMIT,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -28,7 +28,7 @@ import {
   SKEW_MS,
   usualKindOf,
   withoutUnread,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { SteadyClock } from "./steady-clock.ts";
 
 /** When a message arrived, and the source's own time of it, without its clock's steps back. */

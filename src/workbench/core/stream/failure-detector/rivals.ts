@@ -1,11 +1,11 @@
 /** Compares two members that are both reported as leader. */
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterNode,
   UNREPORTED_MS,
   isLearner,
   majorityOf,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import type { Contact } from "./contact-table.ts";
 import type { Evidence, Verdict } from "./evidence.ts";
 import { LEADER_SILENCE, findLastCall } from "./last-call.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { NOON } from "../../../../../tests/support/core/problem-fixture.ts";
+import { NOON } from "#tests/support/core/problem-fixture.ts";
 import { SteadyClock } from "./steady-clock.ts";
 
 it("waits out a late message, but goes on after the clock was set back", () => {

@@ -2,7 +2,7 @@
  * Makes a source's `ts` monotonic, so that durations don't shrink when its clock is set back. Each
  * step back is added to all later times: 9000, 2000, 2100 become 9000, 9000, 9100.
  */
-import { isPlausibleTime, JITTER_MS } from "../../../../viewer/core/protocol/index.ts";
+import { isPlausibleTime, JITTER_MS } from "#viewer/core/protocol/index.ts";
 
 export class SteadyClock {
   #newest = -Infinity;

@@ -7,20 +7,20 @@
  * `heartbeat overdue by 3s`, nothing changes. Only the leader's commonest form counts, so its
  * `heartbeat to c failed` does not.
  */
-import { copyString, entryOf } from "../../../../viewer/core/base/index.ts";
+import { copyString, entryOf } from "#viewer/core/base/index.ts";
 import {
   type ClusterNode,
   type KnownNodes,
   isLeading,
   isTakingPart,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   UNREAD,
   isLeaderKind,
   usualKindOf,
   withoutUnread,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** The form of a call that is understood. */
 const UNDERSTOOD = "";

@@ -2,9 +2,9 @@
  * One segment of the journal: a copy of the stream state, and the frames that arrived after it.
  * Replaying the frames on the copy gives the cluster at any instant in the segment.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import { bytesOfNode } from "../../../../viewer/core/cluster/index.ts";
-import type { DecodeResult } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { bytesOfNode } from "#viewer/core/cluster/index.ts";
+import type { DecodeResult } from "#viewer/core/protocol/index.ts";
 import { MessageWriter } from "./message-log.ts";
 import type { StreamState, ConnectionStatus } from "../stream-state/index.ts";
 import { TemplateTable } from "./templates.ts";

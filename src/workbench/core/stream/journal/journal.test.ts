@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { instant, requireValue } from "../../../../viewer/core/base/index.ts";
+import { instant, requireValue } from "#viewer/core/base/index.ts";
 import { Journal } from "./journal.ts";
 import { StreamState } from "../stream-state/index.ts";
 import { SegmentReader } from "./segment-reader.ts";

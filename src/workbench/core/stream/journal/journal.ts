@@ -6,8 +6,8 @@
  * segment that began before then, and replays its frames up to second 42 on its copy of the
  * stream state, which holds the cluster's state.
  */
-import { type Instant, requireValue } from "../../../../viewer/core/base/index.ts";
-import type { DecodeResult } from "../../../../viewer/core/protocol/index.ts";
+import { type Instant, requireValue } from "#viewer/core/base/index.ts";
+import type { DecodeResult } from "#viewer/core/protocol/index.ts";
 import { JournalSegment } from "./journal-segment.ts";
 import { LogTape } from "./log-tape.ts";
 import type { StreamState, ConnectionStatus } from "../stream-state/index.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { reportsOf } from "../../../../../tests/support/exporter-stream.ts";
-import { START, instant } from "../../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
+import { reportsOf } from "#tests/support/exporter-stream.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import { LogTape } from "./log-tape.ts";
 
 it("keeps one part of a snapshot a second, and the last one", () => {

@@ -14,7 +14,7 @@ import {
   type NodeReport,
   isHeartbeat,
   requestKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { NumberLog } from "./number-log.ts";
 import type { Template, TemplateTable } from "./templates.ts";
 

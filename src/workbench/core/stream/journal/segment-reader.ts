@@ -7,8 +7,8 @@
  * are *logged*: they have an entry in the byte log, which begins with the number of frames since
  * the last.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { DecodeResult, Message, NodeReport } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { DecodeResult, Message, NodeReport } from "#viewer/core/protocol/index.ts";
 import {
   type JournalEntry,
   type JournalFrame,

@@ -2,7 +2,7 @@
  * Splits objects into texts and numbers. Messages repeat earlier ones and differ in a number or
  * two, such as the commit index: so their texts are stored once, as a template.
  */
-import { copyString, requireValue } from "../../../../viewer/core/base/index.ts";
+import { copyString, requireValue } from "#viewer/core/base/index.ts";
 
 /** An object whose values are strings, numbers, booleans, null or objects of the same sort. */
 type Fields = Readonly<Record<string, unknown>>;

@@ -11,18 +11,14 @@
  * - `"unknown"` in between, or if a's messages were never regular. It also replaces `"heard"` if the
  *   report calls a inactive.
  */
-import { entryOf } from "../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import {
   type InterpretedChange,
   type InterpretedMessage,
   type KnownNodes,
   isLeading,
-} from "../../../../viewer/core/cluster/index.ts";
-import {
-  type Message,
-  type NodeReport,
-  parseNodeState,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Message, type NodeReport, parseNodeState } from "#viewer/core/protocol/index.ts";
 import { EVIDENCE_MS, IntervalEstimator } from "../failure-detector/index.ts";
 import { LEADER_SILENCE_MS, type LocalView } from "./local-view.ts";
 

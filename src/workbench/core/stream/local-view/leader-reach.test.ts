@@ -1,7 +1,7 @@
 /** One example for each rule on who follows a leader. */
 import { describe, expect, it } from "vitest";
-import { DaemonScript, beats, daemon } from "../../../../../tests/support/core/daemon-script.ts";
-import type { Reach } from "../../../../viewer/core/protocol/index.ts";
+import { DaemonScript, beats, daemon } from "#tests/support/core/daemon-script.ts";
+import type { Reach } from "#viewer/core/protocol/index.ts";
 import { LeaderReach } from "./leader-reach.ts";
 
 /** The reach at that second, while `a` leads. */

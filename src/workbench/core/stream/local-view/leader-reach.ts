@@ -8,7 +8,7 @@
  * runs, c gets an entry too, with the members that it may reach. Those are its side of the
  * partition.
  */
-import { type Reach, STAGGER_MS, followsLeader } from "../../../../viewer/core/protocol/index.ts";
+import { type Reach, STAGGER_MS, followsLeader } from "#viewer/core/protocol/index.ts";
 import type { LocalView } from "./local-view.ts";
 
 export interface Leader {

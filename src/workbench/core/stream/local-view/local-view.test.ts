@@ -1,6 +1,6 @@
 /** One example for each rule about what a daemon's own stream shows. */
 import { describe, expect, it } from "vitest";
-import type { Message, NodeReport, Origin } from "../../../../viewer/core/protocol/index.ts";
+import type { Message, NodeReport, Origin } from "#viewer/core/protocol/index.ts";
 import { LocalView } from "./local-view.ts";
 
 const NODES = [

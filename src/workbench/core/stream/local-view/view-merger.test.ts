@@ -1,6 +1,6 @@
 /** One example for each rule by which local views are merged. */
 import { describe, expect, it } from "vitest";
-import { DaemonScript, beats, daemon } from "../../../../../tests/support/core/daemon-script.ts";
+import { DaemonScript, beats, daemon } from "#tests/support/core/daemon-script.ts";
 import { ViewMerger, type ViewSource } from "./view-merger.ts";
 
 type Host = DaemonScript | ((second: number) => ViewSource);

@@ -17,7 +17,7 @@ import {
   IN_FLIGHT_MS,
   CANDIDATE_INTERVAL_MS,
   followsLeader,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { LeaderReach, type Leader } from "./leader-reach.ts";
 import { EVIDENCE_MS } from "../failure-detector/index.ts";
 import { LEADER_SILENCE_MS, type LocalView } from "./local-view.ts";

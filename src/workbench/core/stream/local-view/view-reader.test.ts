@@ -1,13 +1,9 @@
 /** One example for each rule on what a local view adds to the cluster. */
 import { describe, expect, it } from "vitest";
-import { DaemonScript, beats, daemon } from "../../../../../tests/support/core/daemon-script.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import {
-  EMPTY_CLUSTER,
-  type InterpretedChange,
-  reduce,
-} from "../../../../viewer/core/cluster/index.ts";
-import type { Message } from "../../../../viewer/core/protocol/index.ts";
+import { DaemonScript, beats, daemon } from "#tests/support/core/daemon-script.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, type InterpretedChange, reduce } from "#viewer/core/cluster/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import { ViewReader } from "./view-reader.ts";
 
 /** The changes of nodes that the reader makes of the script. */

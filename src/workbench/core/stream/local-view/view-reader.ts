@@ -14,8 +14,8 @@ import type {
   InterpretedMessage,
   KnownNodes,
   View,
-} from "../../../../viewer/core/cluster/index.ts";
-import { type Message, STEADY_MS } from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Message, STEADY_MS } from "#viewer/core/protocol/index.ts";
 import { EVIDENCE_MS, type FailureDetector } from "../failure-detector/index.ts";
 import { LeaderChanges, inferredUpdate } from "./leader-changes.ts";
 import { LocalView } from "./local-view.ts";

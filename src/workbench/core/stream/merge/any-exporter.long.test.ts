@@ -1,16 +1,16 @@
 /** The name of the exporters, their order and a missing origin change nothing that is concluded. */
 import { describe, expect, it } from "vitest";
-import { reportsOf } from "../../../../../tests/support/exporter-stream.ts";
+import { reportsOf } from "#tests/support/exporter-stream.ts";
 import {
   type MergedRun,
   type TimedMessage,
   mergeRun,
   mergeStreams,
   readMessages,
-} from "../../../../../tests/support/pfsd-runs.ts";
-import { type Verdict, verdictAt } from "../../../../../tests/support/verdicts.ts";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
-import type { Message, Origin } from "../../../../viewer/core/protocol/index.ts";
+} from "#tests/support/pfsd-runs.ts";
+import { type Verdict, verdictAt } from "#tests/support/verdicts.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import type { Message, Origin } from "#viewer/core/protocol/index.ts";
 
 type Stream = readonly TimedMessage[];
 

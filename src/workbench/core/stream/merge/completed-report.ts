@@ -4,7 +4,7 @@
  *
  * For example, b's own exporter gives its role, but only the leader's knows b's `matchIndex`.
  */
-import { NODE_FIELDS, type NodeReport } from "../../../../viewer/core/protocol/index.ts";
+import { NODE_FIELDS, type NodeReport } from "#viewer/core/protocol/index.ts";
 import { type ExporterStream, roleOf } from "./exporter-stream.ts";
 import type { MergedNodes } from "./merged-nodes.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { reportsOf, streamOf } from "../../../../../tests/support/exporter-stream.ts";
-import { OwnDelay, START, instant } from "../../../../viewer/core/base/index.ts";
+import { reportsOf, streamOf } from "#tests/support/exporter-stream.ts";
+import { OwnDelay, START, instant } from "#viewer/core/base/index.ts";
 import { Connections } from "./connections.ts";
 
 const STANDBY = "ws://b/";

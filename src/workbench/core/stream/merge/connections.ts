@@ -8,9 +8,9 @@
  * The *watched* exporter is the primary one, and an exporter *hears* a member if it reports a role
  * for it. Its *past* is its record of the last elections. `merger.ts` has an example.
  */
-import type { Instant, OwnDelay } from "../../../../viewer/core/base/index.ts";
-import { type Frame, originTraits, SKEW_MS } from "../../../../viewer/core/protocol/index.ts";
-import { isAbridged, readPast } from "../../../../viewer/core/relay/index.ts";
+import type { Instant, OwnDelay } from "#viewer/core/base/index.ts";
+import { type Frame, originTraits, SKEW_MS } from "#viewer/core/protocol/index.ts";
+import { isAbridged, readPast } from "#viewer/core/relay/index.ts";
 import { ExporterStream, SILENCE_MS, roleOf, saysUnreachable } from "./exporter-stream.ts";
 import { winnerOfMissedElection } from "./last-election.ts";
 

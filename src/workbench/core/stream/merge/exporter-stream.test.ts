@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { streamOf } from "../../../../../tests/support/exporter-stream.ts";
-import { keepAlive } from "../../../../../tests/support/core/messages.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { streamOf } from "#tests/support/exporter-stream.ts";
+import { keepAlive } from "#tests/support/core/messages.ts";
+import { instant } from "#viewer/core/base/index.ts";
 
 it.each([
   ["a:leader b:follower c:unreachable", false],

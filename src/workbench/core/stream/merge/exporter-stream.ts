@@ -2,7 +2,7 @@
  * Keeps what one exporter has reported on its current connection, and decides when the exporter has
  * been silent for too long.
  */
-import { type Instant, copyString } from "../../../../viewer/core/base/index.ts";
+import { type Instant, copyString } from "#viewer/core/base/index.ts";
 import {
   type BlankHabit,
   CLUSTER_LIMIT,
@@ -10,7 +10,7 @@ import {
   lacksOnlyState,
   withBlanks,
   withoutBlanks,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import { Problems } from "../stream-state/index.ts";
 import {
   type Message,
@@ -21,8 +21,8 @@ import {
   parseNodeState,
   originTraits,
   STEADY_MS,
-} from "../../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../../viewer/core/relay/index.ts";
+} from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 import { LocalView } from "../local-view/index.ts";
 
 /**

@@ -7,8 +7,8 @@
  * - If b connects only now, and sends its past, that covers the second in between.
  * - If b connects only now, and keeps no past, there is a gap from second 10 to 11.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import { SKEW_MS } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { SKEW_MS } from "#viewer/core/protocol/index.ts";
 import type { ExporterStream } from "./exporter-stream.ts";
 
 /** Chooses a live exporter to replace `old`, preferably one that hears a majority. */

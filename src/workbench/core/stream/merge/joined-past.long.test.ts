@@ -1,8 +1,8 @@
 /** Real daemons: hosts 5 (the leader) and 1 are cut off at 08:14:11, and host-2 wins at 08:14:19. */
 import { expect, it } from "vitest";
-import { mergeRun } from "../../../../../tests/support/pfsd-runs.ts";
-import { EMPTY_CLUSTER, leadersOf, reduce } from "../../../../viewer/core/cluster/index.ts";
-import { decode } from "../../../../viewer/core/protocol/index.ts";
+import { mergeRun } from "#tests/support/pfsd-runs.ts";
+import { EMPTY_CLUSTER, leadersOf, reduce } from "#viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 
 it.each([[[5, 1, 2, 3, 4]], [[1, 3, 5, 2, 4]]])(
   "a viewer that comes to hosts %j during a cut is told of both leaders",

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { START, instant } from "../../../../viewer/core/base/index.ts";
-import { type StateMessage, decode, encode } from "../../../../viewer/core/protocol/index.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { type StateMessage, decode, encode } from "#viewer/core/protocol/index.ts";
 import { ExporterStream, reportsIn } from "./exporter-stream.ts";
 import { joinPasts } from "./joined-past.ts";
 

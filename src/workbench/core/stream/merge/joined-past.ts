@@ -7,9 +7,9 @@
  * both were awake, and saw the same partition. They notice its end at different times, so the
  * second past still counts for a moment, while it hears a member that the first misses.
  */
-import { type Instant, START, instant } from "../../../../viewer/core/base/index.ts";
-import { type Frame, decode, SKEW_MS } from "../../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../../viewer/core/relay/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import { type Frame, decode, SKEW_MS } from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 import { ExporterStream, saysUnreachable } from "./exporter-stream.ts";
 import { MergedStream } from "./merged-stream.ts";
 

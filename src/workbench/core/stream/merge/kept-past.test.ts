@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Message } from "../../../../viewer/core/protocol/index.ts";
-import { isAbridged } from "../../../../viewer/core/relay/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
+import { isAbridged } from "#viewer/core/relay/index.ts";
 import { KeptPast, PAST_LIMIT } from "./kept-past.ts";
 
 const nodeOf = (state: string, term: number) => ({ uuid: "a", state, raft: { term } });

@@ -5,7 +5,7 @@
  * marked `abridged`, so that nobody takes the missing heartbeats for an outage. After a lost
  * connection, the next `state` is also marked `afterGap`.
  */
-import { START, instant } from "../../../../viewer/core/base/index.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
 import {
   type Frame,
   type Message,
@@ -17,8 +17,8 @@ import {
   preVoteKindOf,
   redactFrame,
   originTraits,
-} from "../../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../../viewer/core/relay/index.ts";
+} from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 import { ExporterStream, SILENCE_MS, roleOf } from "./exporter-stream.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** A viewer comes after a real partition, in which hosts 2, 3 and 4 elected host-2 without 1 and 5. */
 import { expect, it } from "vitest";
-import { mergeRun } from "../../../../../tests/support/pfsd-runs.ts";
+import { mergeRun } from "#tests/support/pfsd-runs.ts";
 
 const HEALED_AT = 45_000;
 

@@ -2,8 +2,8 @@
  * Finds the exporter whose *past* (its record of recent elections) contains the votes of the last
  * election. An exporter that was cut off during that election knows only who won.
  */
-import { decode, electionKindOf } from "../../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../../viewer/core/relay/index.ts";
+import { decode, electionKindOf } from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 import { type ExporterStream, reportsIn, roleOf } from "./exporter-stream.ts";
 
 interface Terms {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { streamOf } from "../../../../../tests/support/exporter-stream.ts";
+import { streamOf } from "#tests/support/exporter-stream.ts";
 import { MemberList, isOutsider, newestListAmong } from "./membership.ts";
 
 it.each([

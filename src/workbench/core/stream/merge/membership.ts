@@ -6,7 +6,7 @@
  * For example, c is cut off, and the leader a removes it. c's exporter still lists a, b and c, but
  * a's log is newer, so the members are a and b.
  */
-import { originTraits } from "../../../../viewer/core/protocol/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import { type ExporterStream, roleOf } from "./exporter-stream.ts";
 
 /**

@@ -6,7 +6,7 @@
  * view, `ViewMerger` weighs their evidence. Otherwise `MergedNodes` picks the newest first-hand
  * report. The *watched* exporter is the primary one; see `merger.ts`.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type Message,
   type NodeReport,
@@ -14,7 +14,7 @@ import {
   type StateMessage,
   parseNodeState,
   followsLeader,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { ViewMerger, isMergeable } from "../local-view/index.ts";
 import { completedReport } from "./completed-report.ts";
 import { type ExporterStream, roleOf, saysUnreachable } from "./exporter-stream.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { reportsOf, streamOf } from "../../../../../tests/support/exporter-stream.ts";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
-import { SKEW_MS } from "../../../../viewer/core/protocol/index.ts";
+import { reportsOf, streamOf } from "#tests/support/exporter-stream.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
+import { SKEW_MS } from "#viewer/core/protocol/index.ts";
 import type { ExporterStream } from "./exporter-stream.ts";
 import { MergedNodes } from "./merged-nodes.ts";
 

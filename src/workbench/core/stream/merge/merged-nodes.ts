@@ -6,8 +6,8 @@
  * back into an earlier role or term. *Hearsay* is a role that another member claims for it, as when
  * a follower names its leader. It counts only while no stream has the member's own report.
  */
-import { CLUSTER_LIMIT } from "../../../../viewer/core/cluster/index.ts";
-import { type NodeReport, SKEW_MS, followsLeader } from "../../../../viewer/core/protocol/index.ts";
+import { CLUSTER_LIMIT } from "#viewer/core/cluster/index.ts";
+import { type NodeReport, SKEW_MS, followsLeader } from "#viewer/core/protocol/index.ts";
 import {
   type ExporterStream,
   isHearsayIn,

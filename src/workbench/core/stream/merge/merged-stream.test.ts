@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { streamOf } from "../../../../../tests/support/exporter-stream.ts";
-import { START, instant } from "../../../../viewer/core/base/index.ts";
+import { streamOf } from "#tests/support/exporter-stream.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
 import { ExporterStream } from "./exporter-stream.ts";
 import { MergedStream } from "./merged-stream.ts";
-import { type Message, encode } from "../../../../viewer/core/protocol/index.ts";
+import { type Message, encode } from "#viewer/core/protocol/index.ts";
 
 it("calls no list complete before it shows the members of the exporter that takes over", () => {
   let watched = new ExporterStream("ws://frozen/", START);

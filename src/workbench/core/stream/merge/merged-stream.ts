@@ -13,7 +13,7 @@
  *
  * Frames enter at `add`, and `#newsIn` decides what is new in each message.
  */
-import { type Instant, START, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
 import { carriedProblems } from "../stream-state/index.ts";
 import {
   type DecodeResult,
@@ -24,7 +24,7 @@ import {
   type StateMessage,
   decode,
   encodeSafely,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   type ExporterStream,
   isHearsayIn,

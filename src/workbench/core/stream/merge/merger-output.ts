@@ -3,14 +3,9 @@
  * after a gap, there is an *opening*, in which the frames wait for exporters that know more. The
  * merger decides which exporter is watched; merger.ts explains the words, and has an example.
  */
-import { type Instant, START, instant } from "../../../../viewer/core/base/index.ts";
-import {
-  type DecodeResult,
-  type Frame,
-  decode,
-  SKEW_MS,
-} from "../../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../../viewer/core/relay/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import { type DecodeResult, type Frame, decode, SKEW_MS } from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 import type { ExporterStream } from "./exporter-stream.ts";
 import type { joinPasts } from "./joined-past.ts";
 import { streamWithLastElection, winnerOfMissedElection } from "./last-election.ts";

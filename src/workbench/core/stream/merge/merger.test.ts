@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { reportsOf } from "../../../../../tests/support/exporter-stream.ts";
-import { START } from "../../../../viewer/core/base/index.ts";
-import { encode } from "../../../../viewer/core/protocol/index.ts";
+import { reportsOf } from "#tests/support/exporter-stream.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { encode } from "#viewer/core/protocol/index.ts";
 import { type LinkHandlers, Merger } from "./index.ts";
 
 const VIEWS = {

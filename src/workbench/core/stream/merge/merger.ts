@@ -27,7 +27,7 @@
  *    `origin.reach` says which exporter can't reach whom, and from that the page draws the split.
  * 4. If a dies now, b becomes the watched exporter. It was already a source, so there is no gap.
  */
-import { type Instant, START } from "../../../../viewer/core/base/index.ts";
+import { type Instant, START } from "#viewer/core/base/index.ts";
 import {
   type DecodeResult,
   type Frame,
@@ -35,7 +35,7 @@ import {
   encode,
   originTraits,
   SKEW_MS,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { CHECK_MS, type ConnectionDeps, Connections, type ExporterState } from "./connections.ts";
 import { ExporterStream, SILENCE_MS } from "./exporter-stream.ts";
 import { chooseSuccessor, leavesGap } from "./failover.ts";

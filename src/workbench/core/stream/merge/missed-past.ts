@@ -4,14 +4,9 @@
  * For example, the page was disconnected from second 20 to 50, and the past has elections at 10 and
  * 30. `missedPart` returns a `state` for second 20, and then the frames of the second election.
  */
-import { type Instant, START, instant } from "../../../../viewer/core/base/index.ts";
-import {
-  type Frame,
-  decode,
-  encodeSafely,
-  SKEW_MS,
-} from "../../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../../viewer/core/relay/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
+import { type Frame, decode, encodeSafely, SKEW_MS } from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 import { ExporterStream, comparableStatus, reportsIn } from "./exporter-stream.ts";
 
 /**

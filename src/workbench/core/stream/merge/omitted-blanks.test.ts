@@ -1,18 +1,8 @@
 import { expect, it } from "vitest";
-import { START, instant } from "../../../../viewer/core/base/index.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
 import { type LinkHandlers, Merger } from "./index.ts";
-import {
-  type Message,
-  type NodeReport,
-  decode,
-  encode,
-} from "../../../../viewer/core/protocol/index.ts";
-import {
-  type Cluster,
-  EMPTY_CLUSTER,
-  reduce,
-  snapshotOf,
-} from "../../../../viewer/core/cluster/index.ts";
+import { type Message, type NodeReport, decode, encode } from "#viewer/core/protocol/index.ts";
+import { type Cluster, EMPTY_CLUSTER, reduce, snapshotOf } from "#viewer/core/cluster/index.ts";
 
 function node(uuid: string, state?: string): NodeReport {
   return { uuid, commonName: uuid, addr: `${uuid}:7000`, ...(state !== undefined && { state }) };

@@ -1,8 +1,8 @@
 /** What is left of a past for a viewer who has started afresh. */
 import { expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { type Message, decode, encodeSafely } from "../../../../viewer/core/protocol/index.ts";
-import { type Past, isAbridged } from "../../../../viewer/core/relay/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Message, decode, encodeSafely } from "#viewer/core/protocol/index.ts";
+import { type Past, isAbridged } from "#viewer/core/relay/index.ts";
 import { pastSince } from "./past-since.ts";
 
 const TS = 1_800_000_000_000;

@@ -2,9 +2,9 @@
  * Cuts off the beginning of an exporter's *past* (its record of the last elections), for a viewer
  * who has started afresh.
  */
-import { START } from "../../../../viewer/core/base/index.ts";
-import { type Frame, decode, encodeSafely } from "../../../../viewer/core/protocol/index.ts";
-import type { Past } from "../../../../viewer/core/relay/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { type Frame, decode, encodeSafely } from "#viewer/core/protocol/index.ts";
+import type { Past } from "#viewer/core/relay/index.ts";
 import { ExporterStream } from "./exporter-stream.ts";
 
 /**

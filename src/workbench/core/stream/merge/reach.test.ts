@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { streamOf } from "../../../../../tests/support/exporter-stream.ts";
+import { streamOf } from "#tests/support/exporter-stream.ts";
 import { ReachTracker } from "./reach.ts";
 
 const anyone = (): boolean => true;

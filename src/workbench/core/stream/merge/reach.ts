@@ -6,7 +6,7 @@
  * notice a crash, so that counts only after 2.5 s. It counts at once if a calls c unreachable while
  * c's own exporter reports its role, unless one of them has only just reconnected.
  */
-import { IN_FLIGHT_MS, type Origin, STAGGER_MS } from "../../../../viewer/core/protocol/index.ts";
+import { IN_FLIGHT_MS, type Origin, STAGGER_MS } from "#viewer/core/protocol/index.ts";
 import { type ExporterStream, saysDown, saysUnreachable } from "./exporter-stream.ts";
 
 export class ReachTracker {

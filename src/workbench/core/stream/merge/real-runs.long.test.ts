@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type MergedRun, mergeRun, truthOf } from "../../../../../tests/support/pfsd-runs.ts";
-import { EMPTY_CLUSTER, isUnreachable, reduce } from "../../../../viewer/core/cluster/index.ts";
-import { type Message, decode } from "../../../../viewer/core/protocol/index.ts";
+import { type MergedRun, mergeRun, truthOf } from "#tests/support/pfsd-runs.ts";
+import { EMPTY_CLUSTER, isUnreachable, reduce } from "#viewer/core/cluster/index.ts";
+import { type Message, decode } from "#viewer/core/protocol/index.ts";
 
 const RUNS = ["partition-a", "diverged", "one-link"];
 const HOSTS = [1, 2, 3, 4, 5];

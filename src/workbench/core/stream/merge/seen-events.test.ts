@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { streamOf } from "../../../../../tests/support/exporter-stream.ts";
-import { type EventMessage, SKEW_MS } from "../../../../viewer/core/protocol/index.ts";
+import { streamOf } from "#tests/support/exporter-stream.ts";
+import { type EventMessage, SKEW_MS } from "#viewer/core/protocol/index.ts";
 import { SeenEvents } from "./seen-events.ts";
 
 const a = streamOf("a:current|leader b:follower");

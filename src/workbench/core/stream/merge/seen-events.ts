@@ -4,7 +4,7 @@
  * Heartbeats without ids all look alike, so copies are counted for each exporter. If a has just
  * reported two equal heartbeats, b's first two are duplicates, and its third is new.
  */
-import { type EventMessage, SKEW_MS } from "../../../../viewer/core/protocol/index.ts";
+import { type EventMessage, SKEW_MS } from "#viewer/core/protocol/index.ts";
 import type { ExporterStream } from "./exporter-stream.ts";
 
 /**

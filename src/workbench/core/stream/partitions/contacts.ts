@@ -5,8 +5,8 @@
  * replies, a's heartbeat to b is only an attempt, and b's reply is the *contact*. `partition.ts` finds
  * partitions from the result.
  */
-import { type Instant, firstIndexWhere, instant } from "../../../../viewer/core/base/index.ts";
-import { type ClusterNode, isIsolated } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant, firstIndexWhere, instant } from "#viewer/core/base/index.ts";
+import { type ClusterNode, isIsolated } from "#viewer/core/cluster/index.ts";
 import {
   familyOf,
   isHeartbeat,
@@ -14,14 +14,14 @@ import {
   requestKindOf,
   usualKindOf,
   withoutUnread,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   OUTCOME,
   RECORD,
   type EventLog,
   type EventLogColumns,
   type Note,
-} from "../../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/event-log/index.ts";
 
 /** The messages from one member to another. Members are given by their indexes. */
 export interface MemberPath {

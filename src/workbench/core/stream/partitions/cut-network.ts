@@ -2,9 +2,9 @@
  * Works out the sides of a partition from the broken links (*cuts*) that a source lists in
  * `origin.cuts`. Nothing here is inferred.
  */
-import { isSameList } from "../../../../viewer/core/base/index.ts";
-import { type KnownCut, type KnownNodes, cutKey } from "../../../../viewer/core/cluster/index.ts";
-import type { Sides } from "../../../../viewer/core/protocol/index.ts";
+import { isSameList } from "#viewer/core/base/index.ts";
+import { type KnownCut, type KnownNodes, cutKey } from "#viewer/core/cluster/index.ts";
+import type { Sides } from "#viewer/core/protocol/index.ts";
 import { sidesOf } from "./sides.ts";
 
 interface CutNetwork {

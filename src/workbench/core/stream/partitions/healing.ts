@@ -1,8 +1,8 @@
 /** Tells from the newest messages whether the sides of a partition reach each other again. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { Cluster } from "../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
-import { type Sides, originTraits } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import { type Sides, originTraits } from "#viewer/core/protocol/index.ts";
 import { readContacts } from "./contacts.ts";
 import { pathsAcross } from "./observed-groups.ts";
 import { isReachFinal } from "./reach.ts";

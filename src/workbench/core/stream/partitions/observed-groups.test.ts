@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { reportsOf } from "../../../../../tests/support/exporter-stream.ts";
-import { START, instant } from "../../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
+import { reportsOf } from "#tests/support/exporter-stream.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import type { MemberPath } from "./contacts.ts";
 import { mayBeChance, observedGroups } from "./observed-groups.ts";
 

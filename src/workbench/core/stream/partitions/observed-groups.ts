@@ -5,9 +5,9 @@
  * two groups was 8 s ago. Both have kept sending since, so they are the sides of a partition. Had a
  * and b sent nothing, they might have crashed, and there would be no sides.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import { type ClusterNode, isUnreachable } from "../../../../viewer/core/cluster/index.ts";
-import { CANDIDATE_INTERVAL_MS, followsLeader } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { type ClusterNode, isUnreachable } from "#viewer/core/cluster/index.ts";
+import { CANDIDATE_INTERVAL_MS, followsLeader } from "#viewer/core/protocol/index.ts";
 import type { MemberPath } from "./contacts.ts";
 
 /** A group of members, given by their indexes in the list of members. */

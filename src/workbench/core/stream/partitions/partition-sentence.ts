@@ -1,13 +1,8 @@
 /** Writes the sentence that says who is cut off from whom. */
-import { compareNames, listOf, plural } from "../../../../viewer/core/base/index.ts";
-import {
-  type Cluster,
-  majorityOf,
-  nameOf,
-  isLinkCut,
-} from "../../../../viewer/core/cluster/index.ts";
+import { compareNames, listOf, plural } from "#viewer/core/base/index.ts";
+import { type Cluster, majorityOf, nameOf, isLinkCut } from "#viewer/core/cluster/index.ts";
 import { commitText } from "./partition-text.ts";
-import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
 
 export function partitionSentence(
   partition: Partition,

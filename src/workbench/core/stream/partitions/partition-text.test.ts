@@ -1,8 +1,8 @@
 /** The sentence about a split is as certain as the problem that reports it. */
 import { expect, test } from "vitest";
-import { clusterOf } from "../../../../../tests/support/core/layout-fixture.ts";
-import { START, requireValue } from "../../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
+import { clusterOf } from "#tests/support/core/layout-fixture.ts";
+import { START, requireValue } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import { partitionAmong, partitionSentence } from "./index.ts";
 
 const PARTITION = {

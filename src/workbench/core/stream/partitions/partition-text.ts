@@ -10,10 +10,10 @@ import {
   type Cluster,
   leadersOf,
   isLinkCut,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import { partitionAmong } from "./partition.ts";
-import type { Partition } from "../../../../viewer/core/picture/overlays/index.ts";
-import { type Problem } from "../../../../viewer/core/protocol/index.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
+import { type Problem } from "#viewer/core/protocol/index.ts";
 
 /** The leader on a side without a majority, and the one on the side that has it. */
 export interface PartitionLeaders {

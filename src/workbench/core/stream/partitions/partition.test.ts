@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { createClusterFixture } from "../../../../../tests/support/core/index.ts";
-import { reportsOf } from "../../../../../tests/support/exporter-stream.ts";
-import { START, instant } from "../../../../viewer/core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
+import { reportsOf } from "#tests/support/exporter-stream.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
+import { EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import { partitionAt } from "./partition.ts";
 
 /** c is reported as cut off at 10 s, and one message to it follows. */

@@ -8,7 +8,7 @@
  * 3. the members that it flags as `isolated` (`reportedGroups`);
  * 4. who still exchanges messages with whom (`observedGroups`), which may also refine 3.
  */
-import { type Instant, groupBy, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, groupBy, instant } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -18,7 +18,7 @@ import {
   isTakingPart,
   lastKnownCluster,
   majorityOf,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type Problem,
   type Sides,
@@ -27,9 +27,9 @@ import {
   REACTION_MS,
   STAGGER_MS,
   CANDIDATE_INTERVAL_MS,
-} from "../../../../viewer/core/protocol/index.ts";
-import type { Partition, PartitionSide } from "../../../../viewer/core/picture/overlays/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/protocol/index.ts";
+import type { Partition, PartitionSide } from "#viewer/core/picture/overlays/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { type Contacts, readContacts } from "./contacts.ts";
 import { cutNetworkOf } from "./cut-network.ts";
 import { isReachFinal, sidesByReach } from "./reach.ts";

@@ -1,7 +1,7 @@
 /** Reads from a merged stream's `origin.reach` which members can't reach each other. */
-import { memoizeWeak } from "../../../../viewer/core/base/index.ts";
-import type { KnownNodes } from "../../../../viewer/core/cluster/index.ts";
-import { type Origin, type Reach, originTraits } from "../../../../viewer/core/protocol/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
+import type { KnownNodes } from "#viewer/core/cluster/index.ts";
+import { type Origin, type Reach, originTraits } from "#viewer/core/protocol/index.ts";
 
 /**
  * Groups members into sides. Exporters that hear a common member are on one side, together with all

@@ -1,6 +1,6 @@
 /** Works out the sides of a partition from the links that fail. */
-import { compareNames } from "../../../../viewer/core/base/index.ts";
-import type { FailingLink, Sides } from "../../../../viewer/core/protocol/index.ts";
+import { compareNames } from "#viewer/core/base/index.ts";
+import type { FailingLink, Sides } from "#viewer/core/protocol/index.ts";
 
 /**
  * Returns the sides of a partition among `members`, the smallest first. Every link between two

@@ -1,5 +1,5 @@
 /** A delay of the reader that made a recording. The frames after it are older than their times. */
-import { type Instant, instant } from "../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 
 export interface Delay {
   /**

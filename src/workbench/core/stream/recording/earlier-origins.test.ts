@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ORIGIN_FRAME, decode } from "../../../../viewer/core/protocol/index.ts";
+import { ORIGIN_FRAME, decode } from "#viewer/core/protocol/index.ts";
 import { shareRecording } from "../sharing/index.ts";
 import { linesWithMakers, withMaker } from "./earlier-origins.ts";
 import { headerLine } from "./recording-line.ts";

@@ -8,7 +8,7 @@ import {
   type StateMessage,
   decode,
   parseNodeState,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { LINE, readRecordingLine } from "./recording-line.ts";
 
 // These are the names of those releases, so the lists never grow.

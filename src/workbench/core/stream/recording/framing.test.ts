@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { anyValidMessage } from "../../../../../tests/support/core/index.ts";
-import { START } from "../../../../viewer/core/base/index.ts";
+import { anyValidMessage } from "#tests/support/core/index.ts";
+import { START } from "#viewer/core/base/index.ts";
 import { createLineWriter, readRecording, redactRecording } from "./index.ts";
 import {
   binaryFrameText,
@@ -12,7 +12,7 @@ import {
   readOrigin,
   readProblem,
   redactFrame,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 const EVENT = '{"type":"event","data":{"source":"a","target":"b","details":"ping"}}';
 const SECRET = EVENT.replace('"ping"', '{"key":"password","value":"hunter22"}');

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { START } from "../../../../viewer/core/base/index.ts";
-import { type ClusterNode, EMPTY_CLUSTER, reduce } from "../../../../viewer/core/cluster/index.ts";
-import { decode } from "../../../../viewer/core/protocol/index.ts";
-import { anyMessage } from "../../../../../tests/support/core/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { type ClusterNode, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { anyMessage } from "#tests/support/core/index.ts";
 import { keyframeOf } from "./recording-line.ts";
 
 /** What a `state` can tell of a node. */

@@ -5,15 +5,15 @@
  * After a header, each line is `[milliseconds since the previous line, kind, text]`, such as
  * `[12.5,"m","before the crash"]` for a marker.
  */
-import { type Instant, parseJson, isObject } from "../../../../viewer/core/base/index.ts";
-import { type Cluster, snapshotFrame } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant, parseJson, isObject } from "#viewer/core/base/index.ts";
+import { type Cluster, snapshotFrame } from "#viewer/core/cluster/index.ts";
 import {
   RecentTexts,
   type StateMessage,
   base64FrameText,
   numberOf,
   redactFrame,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** Files are written in this version; newer ones can't be read. */
 export const RECORDING_VERSION = 1;

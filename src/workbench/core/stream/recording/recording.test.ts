@@ -1,13 +1,10 @@
 import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
-import { CAPTURE } from "../../../../../tests/support/core/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { CAPTURE } from "#tests/support/core/index.ts";
 import { LINE, RECORDING_LIMITS, createLineWriter, headerLine } from "./recording-line.ts";
 import { COMPLAINTS_LIMIT, readRecording } from "./recording.ts";
-import {
-  type Recording,
-  parseRecording,
-} from "../../../../../tests/support/core/parse-recording.ts";
+import { type Recording, parseRecording } from "#tests/support/core/parse-recording.ts";
 
 function read(text: string): Recording {
   const result = parseRecording(text);

@@ -1,6 +1,6 @@
 /** Reads recordings (docs/reference/recordings.md). Unreadable lines are reported and skipped. */
-import { type Instant, instant, displayText } from "../../../../viewer/core/base/index.ts";
-import { RecentTexts } from "../../../../viewer/core/protocol/index.ts";
+import { type Instant, instant, displayText } from "#viewer/core/base/index.ts";
+import { RecentTexts } from "#viewer/core/protocol/index.ts";
 import { withMaker } from "./earlier-origins.ts";
 import {
   LINE,

@@ -1,5 +1,5 @@
 /** Masks the secrets in a recording. Lines with nothing to take out stay byte for byte. */
-import { SECRETS, redactFrame } from "../../../../viewer/core/protocol/index.ts";
+import { SECRETS, redactFrame } from "#viewer/core/protocol/index.ts";
 import { readRecordingLine, LINE } from "./recording-line.ts";
 
 /** Stands for a damaged line, whose secrets can't be found reliably. Readers skip both. */

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { START } from "../../../../viewer/core/base/index.ts";
+import { START } from "#viewer/core/base/index.ts";
 import { createLineWriter, redactRecording } from "./index.ts";
-import { decode, redactFrame } from "../../../../viewer/core/protocol/index.ts";
+import { decode, redactFrame } from "#viewer/core/protocol/index.ts";
 
 const event = (details: unknown): string =>
   JSON.stringify({ type: "event", data: { source: "a", target: "b", details } });

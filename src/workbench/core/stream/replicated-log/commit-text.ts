@@ -1,5 +1,5 @@
 /** Says why an entry is committed, or why it has to wait. */
-import { inWords, plural } from "../../../../viewer/core/base/index.ts";
+import { inWords, plural } from "#viewer/core/base/index.ts";
 
 export interface Sentence {
   readonly headline: string;

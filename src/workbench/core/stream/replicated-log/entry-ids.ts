@@ -4,12 +4,8 @@
  * entry 10 of term 3 is the one that it sent or received during term 3.
  */
 import { readCall } from "../journal/index.ts";
-import { START } from "../../../../viewer/core/base/index.ts";
-import {
-  type EventMessage,
-  type NodeReport,
-  parseNodeState,
-} from "../../../../viewer/core/protocol/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { type EventMessage, type NodeReport, parseNodeState } from "#viewer/core/protocol/index.ts";
 
 /** An entry in one member's log, by the term under which that member keeps it. */
 export interface HeldEntry {

@@ -1,6 +1,6 @@
 /** What entries are called: in a cell, and in the sentence about a new leader's no-op. */
-import { displayText } from "../../../../viewer/core/base/index.ts";
-import type { EntryName } from "../../../../viewer/core/protocol/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
+import type { EntryName } from "#viewer/core/protocol/index.ts";
 import type { EntryId, ReplicatedLogs } from "./logs.ts";
 import { termInRuns } from "./term-runs.ts";
 

@@ -1,6 +1,6 @@
 /** The members' logs at one instant, and what they say about one entry. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
-import type { EntryName } from "../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { EntryName } from "#viewer/core/protocol/index.ts";
 import type { LogColumn } from "./log-columns.ts";
 import { type TermRun, termInRuns } from "./term-runs.ts";
 

@@ -1,11 +1,5 @@
 /** The sentences about writes that were committed, at once or late, or lost. */
-import {
-  capital,
-  displayText,
-  duration,
-  formatDuration,
-  listOf,
-} from "../../../../viewer/core/base/index.ts";
+import { capital, displayText, duration, formatDuration, listOf } from "#viewer/core/base/index.ts";
 import { letterOf } from "./entry-names.ts";
 import type { EntryId } from "./logs.ts";
 import type { SettledWrites, WriteFacts } from "./view.ts";

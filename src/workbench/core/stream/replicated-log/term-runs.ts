@@ -3,7 +3,7 @@
  *
  * This is run-length encoding: the terms 1, 1, 1, 3 are two runs, entries 1 to 3 and entry 4.
  */
-import { firstIndexWhere } from "../../../../viewer/core/base/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
 
 /** Adjacent entries of one term. */
 export interface TermRun {

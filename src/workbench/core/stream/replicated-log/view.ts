@@ -2,7 +2,7 @@
  * The types through which the page reads the replicated log: each member's log as cells or as a
  * bar, the facts of one write, and those of a member's return.
  */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { EntryId, ReplicatedLogs } from "./logs.ts";
 
 export interface LogBar {

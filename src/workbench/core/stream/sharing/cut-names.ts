@@ -1,10 +1,5 @@
 /** Collects the kinds and remarks that have lost a word in sharing, in order to tell the sender. */
-import {
-  copyString,
-  displayText,
-  listOf,
-  maskSecrets,
-} from "../../../../viewer/core/base/index.ts";
+import { copyString, displayText, listOf, maskSecrets } from "#viewer/core/base/index.ts";
 
 /** So many names are counted. An exporter's own come early and often, so later ones hold values. */
 const NAMES_LIMIT = 1_000;

@@ -1,5 +1,5 @@
 /** Lists the words that may be shared wherever they stand, because they are Raft's or plain English. */
-import { RAFT_WORDS } from "../../../../viewer/core/protocol/index.ts";
+import { RAFT_WORDS } from "#viewer/core/protocol/index.ts";
 
 const KNOWN_WORDS: ReadonlySet<string> = new Set([
   ...RAFT_WORDS,

@@ -1,6 +1,6 @@
 /** Remembers what a stream calls its members, since their names stay in what is shared. */
-import { copyString } from "../../../../viewer/core/base/index.ts";
-import type { NodeReport } from "../../../../viewer/core/protocol/index.ts";
+import { copyString } from "#viewer/core/base/index.ts";
+import type { NodeReport } from "#viewer/core/protocol/index.ts";
 
 /** Matches what stands between spaces, brackets, quotation marks and other separators. */
 export const CHUNK = /[^\s,;=:(){}[\]"'#|<>]+/g;

@@ -2,7 +2,7 @@
  * Gives each word that is left out a placeholder, such as `α`. Equal words get equal ones, so a
  * reader can still tell an exporter's own messages apart, and pair its calls with their replies.
  */
-import { copyString } from "../../../../viewer/core/base/index.ts";
+import { copyString } from "#viewer/core/base/index.ts";
 
 /** Marks the place of something that was left out. */
 export const DROPPED = "…";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { requireValue } from "../../../../viewer/core/base/index.ts";
+import { requireValue } from "#viewer/core/base/index.ts";
 import {
   type EventMessage,
   UNREAD,
@@ -9,7 +9,7 @@ import {
   isVoteGranted,
   usualKindOf,
   withMemberNames,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { SharedFrames } from "./shared-frames.ts";
 
 const NAMES = ["oak", "elm"];

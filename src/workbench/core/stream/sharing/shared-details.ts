@@ -14,7 +14,7 @@ import {
   usualKindOf,
   withMemberNames,
   withoutUnread,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { CutNames } from "./cut-names.ts";
 import type { MemberNames } from "./member-names.ts";
 import { DROPPED, Placeholders } from "./placeholders.ts";

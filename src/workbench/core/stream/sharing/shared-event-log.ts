@@ -1,6 +1,6 @@
 /** What images and videos for others are drawn from: messages without labels, under shared kinds. */
-import { memoizeWeak } from "../../../../viewer/core/base/index.ts";
-import type { EventLog } from "../../../../viewer/core/event-log/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { shareKind } from "./shared-details.ts";
 
 /** Returns a view of the log for drawing, with no label and no unknown word in its table of kinds. */

@@ -1,5 +1,5 @@
 /** Encodes a stream's frames anew from what was decoded, so that no unknown field or text is left. */
-import type { JsonObject } from "../../../../viewer/core/base/index.ts";
+import type { JsonObject } from "#viewer/core/base/index.ts";
 import {
   CommandHasher,
   type DecodeResult,
@@ -14,7 +14,7 @@ import {
   encode,
   readExplanation,
   readProblem,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { CutNames } from "./cut-names.ts";
 import { MemberNames } from "./member-names.ts";
 import { Placeholders } from "./placeholders.ts";

@@ -1,5 +1,5 @@
 /** Reduces an event's `payload` to Raft's fields, and a test's line to what the test says. */
-import { type JsonObject, isObject } from "../../../../viewer/core/base/index.ts";
+import { type JsonObject, isObject } from "#viewer/core/base/index.ts";
 import {
   type CommandHasher,
   type EventMessage,
@@ -7,7 +7,7 @@ import {
   isHashed,
   isRaftField,
   numberOf,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { isKnownWord } from "./known-words.ts";
 import { DROPPED } from "./placeholders.ts";
 import type { SharingContext } from "./shared-details.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ORIGIN_FRAME, RaftFields, decode } from "../../../../viewer/core/protocol/index.ts";
+import { ORIGIN_FRAME, RaftFields, decode } from "#viewer/core/protocol/index.ts";
 import { readRecording } from "../recording/index.ts";
 import { SharedFrames } from "./shared-frames.ts";
 import { shareRecording } from "./shared-recording.ts";

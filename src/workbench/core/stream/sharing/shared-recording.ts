@@ -2,8 +2,8 @@
  * Reduces a recording that is made for others to what Raftglass understood. The page and the
  * commands both use it. docs/guides/sharing.md says what stays.
  */
-import { START } from "../../../../viewer/core/base/index.ts";
-import { readStatus } from "../../../../viewer/core/protocol/index.ts";
+import { START } from "#viewer/core/base/index.ts";
+import { readStatus } from "#viewer/core/protocol/index.ts";
 import {
   DAMAGED_LINE,
   LINE,

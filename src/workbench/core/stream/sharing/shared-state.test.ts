@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { parseNodeState } from "../../../../viewer/core/protocol/index.ts";
+import { parseNodeState } from "#viewer/core/protocol/index.ts";
 import { CutNames } from "./cut-names.ts";
 import { SharedFrames } from "./shared-frames.ts";
 

@@ -2,11 +2,7 @@
  * Reduces a node's `state` to its documented words. A remark keeps its place, since a state without
  * one would be read as a follower's: `down` becomes `α…`.
  */
-import {
-  type Origin,
-  originTraits,
-  parseNodeState,
-} from "../../../../viewer/core/protocol/index.ts";
+import { type Origin, originTraits, parseNodeState } from "#viewer/core/protocol/index.ts";
 import { DROPPED } from "./placeholders.ts";
 import type { SharingContext } from "./shared-details.ts";
 import { UnderstoodWords } from "./understood-words.ts";

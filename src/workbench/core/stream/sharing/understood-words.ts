@@ -3,8 +3,8 @@
  * so do known words, members' names and Raft's numbers:
  * `heartbeat term=3 cluster=prod` becomes `heartbeat term=3 α…=β…`.
  */
-import { isObject } from "../../../../viewer/core/base/index.ts";
-import { knownKindOf } from "../../../../viewer/core/protocol/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
+import { knownKindOf } from "#viewer/core/protocol/index.ts";
 import { isKnownWord } from "./known-words.ts";
 import { CHUNK } from "./member-names.ts";
 import { DROPPED, type Placeholders } from "./placeholders.ts";

@@ -4,7 +4,7 @@ import type {
   Explanation,
   Problem,
   ReportedHealth,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** Ends what stands for the text of a quoted line. */
 const LEFT_OUT = "text left out)";

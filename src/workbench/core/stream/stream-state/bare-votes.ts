@@ -2,7 +2,7 @@
  * Tells whether an event that is named just `vote` is a reply. Some exporters give that name to the
  * request, so it is one only after a request the other way. It doesn't say that the vote was granted.
  */
-import { type EventMessage, electionKindOf } from "../../../../viewer/core/protocol/index.ts";
+import { type EventMessage, electionKindOf } from "#viewer/core/protocol/index.ts";
 
 const BARE_VOTE = /^vote$/i;
 const LINKS_LIMIT = 4_096;

@@ -9,7 +9,7 @@
  * | the range of timeouts        | how soon and how late a follower's may run out  |
  * | only regular heartbeats      | for how long none to a follower has been seen   |
  */
-import { type Instant, firstIndexWhere } from "../../../../viewer/core/base/index.ts";
+import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
 import {
   type ClusterNode,
   type KnownNodes,
@@ -17,7 +17,7 @@ import {
   isLearner,
   isOutOfOrder,
   statusOf,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -30,12 +30,12 @@ import {
   timeoutRangeOf,
   usualKindOf,
   followsLeader,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type {
   KnownTimer,
   LastHeartbeat,
   ShownTimers,
-} from "../../../../viewer/core/picture/overlays/index.ts";
+} from "#viewer/core/picture/overlays/index.ts";
 import { HeartbeatRecords } from "./heartbeat-records.ts";
 import { type DatedRecord, MemberRecords } from "./member-records.ts";
 import type { StreamState } from "./stream-state.ts";

@@ -2,13 +2,13 @@
  * Collects the explanations or problems that a source attaches to its messages. A newer one
  * replaces an older one with the same id.
  */
-import { type Instant, type JsonObject, rewriteJson } from "../../../../viewer/core/base/index.ts";
+import { type Instant, type JsonObject, rewriteJson } from "#viewer/core/base/index.ts";
 import {
   type Explanation,
   type Message,
   readExplanation,
   SECRETS,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 
 /** The most explanations or problems, and characters, in memory; the oldest are dropped first. */
 export const EXPLANATIONS_LIMIT = 100_000;

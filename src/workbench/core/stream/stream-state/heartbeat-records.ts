@@ -1,8 +1,8 @@
 /** Notes when a leader's call to each member was last reported, and when the next is overdue. */
-import type { Instant } from "../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import { Calls } from "../failure-detector/index.ts";
-import type { EventMessage } from "../../../../viewer/core/protocol/index.ts";
-import type { LastHeartbeat } from "../../../../viewer/core/picture/overlays/index.ts";
+import type { EventMessage } from "#viewer/core/protocol/index.ts";
+import type { LastHeartbeat } from "#viewer/core/picture/overlays/index.ts";
 import { MemberRecords } from "./member-records.ts";
 
 interface Series {

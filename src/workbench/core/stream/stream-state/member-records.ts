@@ -1,5 +1,5 @@
 /** A list of dated records for each member, which can be read at any instant. */
-import { type Instant, entryOf, firstIndexWhere } from "../../../../viewer/core/base/index.ts";
+import { type Instant, entryOf, firstIndexWhere } from "#viewer/core/base/index.ts";
 
 export interface DatedRecord {
   readonly reportedAt: Instant;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { MessageCounts } from "./message-counts.ts";
 
 /** The rate after each 200 ms in which so many messages came. */

@@ -2,13 +2,9 @@
  * Counts a session's frames, messages and *refusals*, which are the messages that were invalid.
  * Mutable: every message updates it.
  */
-import { type Instant, duration, START } from "../../../../viewer/core/base/index.ts";
-import type { ClusterNode } from "../../../../viewer/core/cluster/index.ts";
-import type {
-  Message,
-  DecodeError,
-  RefusalReason,
-} from "../../../../viewer/core/protocol/index.ts";
+import { type Instant, duration, START } from "#viewer/core/base/index.ts";
+import type { ClusterNode } from "#viewer/core/cluster/index.ts";
+import type { Message, DecodeError, RefusalReason } from "#viewer/core/protocol/index.ts";
 
 /** The rate averages over about this time. */
 const RATE_WINDOW = duration(2_000);

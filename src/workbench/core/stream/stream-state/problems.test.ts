@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { problem } from "../../../../../tests/support/core/problem-fixture.ts";
-import { instant } from "../../../../viewer/core/base/index.ts";
+import { problem } from "#tests/support/core/problem-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { ongoingAmong } from "./problems.ts";
 
 it("lets a problem begin and end at an instant that differs only by rounding", () => {

@@ -3,7 +3,7 @@
  * of them *last* (are ongoing) at an instant. The source dates them in Unix time, and they are
  * stored as instants of the session.
  */
-import type { Instant, JsonObject } from "../../../../viewer/core/base/index.ts";
+import type { Instant, JsonObject } from "#viewer/core/base/index.ts";
 import {
   type Message,
   type Problem,
@@ -13,7 +13,7 @@ import {
   type StateMessage,
   EXACT_MS,
   JITTER_MS,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { Reports } from "./explanations.ts";
 
 export class Problems extends Reports<ReportedProblem> {

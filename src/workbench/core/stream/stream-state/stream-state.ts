@@ -16,12 +16,7 @@
  * Some exporters send a *local view*: only what their own daemon knows first-hand. Such a stream, or
  * one that is merged from several of them, is interpreted by `ViewReader`.
  */
-import {
-  type Duration,
-  type Instant,
-  displayText,
-  since,
-} from "../../../../viewer/core/base/index.ts";
+import { type Duration, type Instant, displayText, since } from "#viewer/core/base/index.ts";
 import {
   isCandidate,
   isFromLogs,
@@ -40,7 +35,7 @@ import {
   openDraft,
   markStale,
   withBlanks,
-} from "../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type DecodeResult,
   type EventMessage,
@@ -50,7 +45,7 @@ import {
   parseNodeState,
   withMemberNames,
   SHORTEST_GAP_MS,
-} from "../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   AnsweredCalls,
   ContactTable,

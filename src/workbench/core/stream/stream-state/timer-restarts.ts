@@ -8,8 +8,8 @@
  * | refused them, because its log differs   | yes       | yes  | no             |
  * | installed a snapshot, or granted a vote | yes       | no   | yes            |
  */
-import { type Instant } from "../../../../viewer/core/base/index.ts";
-import { type KnownNodes, isLeading } from "../../../../viewer/core/cluster/index.ts";
+import { type Instant } from "#viewer/core/base/index.ts";
+import { type KnownNodes, isLeading } from "#viewer/core/cluster/index.ts";
 import {
   ElectionFields,
   type EventMessage,
@@ -17,8 +17,8 @@ import {
   isReply,
   isVoteGranted,
   requestKindOf,
-} from "../../../../viewer/core/protocol/index.ts";
-import type { TimerRestart } from "../../../../viewer/core/picture/overlays/index.ts";
+} from "#viewer/core/protocol/index.ts";
+import type { TimerRestart } from "#viewer/core/picture/overlays/index.ts";
 
 interface OpenRequest {
   readonly event: EventMessage;

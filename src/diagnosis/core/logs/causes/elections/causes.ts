@@ -1,6 +1,6 @@
 /** Finds what happened to a leader before an election: a function for each kind of cause. */
-import { displayText, during } from "../../../../../viewer/core/base/index.ts";
-import type { Basis } from "../../../../../workbench/core/problems/index.ts";
+import { displayText, during } from "#viewer/core/base/index.ts";
+import type { Basis } from "#workbench/core/problems/index.ts";
 import { type FactIndex, justAfter, between } from "../../history/fact-index.ts";
 import type { CauseKind, LogHistory, TimedFact, Period } from "../../history/log-history.ts";
 import { isSilent } from "../../history/links.ts";

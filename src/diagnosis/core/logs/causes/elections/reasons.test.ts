@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { etcdLines, historyOfStory } from "../../../../../../tests/support/core/etcd-story.ts";
+import { etcdLines, historyOfStory } from "#tests/support/core/etcd-story.ts";
 
 const { start, win, miss, say } = etcdLines;
 const id = (name: string): string => `${name}1`.repeat(8);

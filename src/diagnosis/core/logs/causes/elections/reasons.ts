@@ -1,5 +1,5 @@
 /** Explains why each election began, as far as the logs show, and cites the lines. */
-import { displayText, during, listOf } from "../../../../../viewer/core/base/index.ts";
+import { displayText, during, listOf } from "#viewer/core/base/index.ts";
 import { sharedText } from "../../read/records/shared-names.ts";
 import { saidOf } from "../../read/records/wording.ts";
 import { shortened } from "../../read/signs/sign-log.ts";
@@ -13,9 +13,9 @@ import {
   NOTICED_MS,
   SETTLE_MS,
 } from "../../read/times.ts";
-import type { Problem } from "../../../../../viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
-import type { ProblemFinding } from "../../../../../workbench/core/problems/index.ts";
+import type { ProblemFinding } from "#workbench/core/problems/index.ts";
 import { diagnosisFrom } from "../log-problems.ts";
 import type { ElectionCause, LossContext } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";

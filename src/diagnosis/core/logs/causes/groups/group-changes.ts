@@ -1,7 +1,7 @@
 /** Follows the leaders of all Raft groups in one pass over the facts. */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
-import type { ProblemFinding } from "../../../../../workbench/core/problems/index.ts";
+import type { ProblemFinding } from "#workbench/core/problems/index.ts";
 import { justAfter } from "../../history/fact-index.ts";
 import {
   NOTICED_MS,

@@ -1,10 +1,6 @@
 /** Reports trouble in many Raft groups as one problem: a failed server, or a lost majority. */
-import {
-  type ProblemFinding,
-  changeBy,
-  type GroupNoun,
-} from "../../../../../workbench/core/problems/index.ts";
-import type { Evidence } from "../../../../../viewer/core/protocol/index.ts";
+import { type ProblemFinding, changeBy, type GroupNoun } from "#workbench/core/problems/index.ts";
+import type { Evidence } from "#viewer/core/protocol/index.ts";
 import { unlessOngoing, type Lookup } from "../../history/lookup.ts";
 import { NOTICE_MS, NOTICED_MS, STARTING_MS, RETRY_MS } from "../../read/times.ts";
 import {
@@ -15,13 +11,7 @@ import {
 } from "../../history/all-groups.ts";
 import type { Period } from "../../history/log-history.ts";
 import type { GroupLeaders, LostLead } from "./group-changes.ts";
-import {
-  countOf,
-  duration,
-  during,
-  formatWholeSeconds,
-  listOf,
-} from "../../../../../viewer/core/base/index.ts";
+import { countOf, duration, during, formatWholeSeconds, listOf } from "#viewer/core/base/index.ts";
 import { firstFrom, between } from "../../history/fact-index.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Says which servers hold each of many Raft groups, and whether enough of them are left. */
-import { during, entryOf } from "../../../../../viewer/core/base/index.ts";
-import type { ProblemFinding } from "../../../../../workbench/core/problems/index.ts";
+import { during, entryOf } from "#viewer/core/base/index.ts";
+import type { ProblemFinding } from "#workbench/core/problems/index.ts";
 import type { AllGroups } from "../../history/all-groups.ts";
 import { between } from "../../history/fact-index.ts";
 import type { IndexedHistory } from "../../history/history.ts";

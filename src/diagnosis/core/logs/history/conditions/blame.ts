@@ -1,5 +1,5 @@
 /** When two members reject each other, both log it. This decides which of them has the problem. */
-import { entryOf, extended, groupBy } from "../../../../../viewer/core/base/index.ts";
+import { entryOf, extended, groupBy } from "#viewer/core/base/index.ts";
 import { NOTICE_MS } from "../../read/times.ts";
 import type { BlamedSign } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";

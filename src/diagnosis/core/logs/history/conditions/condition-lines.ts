@@ -1,6 +1,6 @@
 /** Selects the lines that report one kind of problem, and finds the member that each is about. */
-import { extended } from "../../../../../viewer/core/base/index.ts";
-import { KINDS, type ProblemKind } from "../../../../../workbench/core/problems/index.ts";
+import { extended } from "#viewer/core/base/index.ts";
+import { KINDS, type ProblemKind } from "#workbench/core/problems/index.ts";
 import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
 import { isHint, isProbable } from "../../read/sign.ts";
 import { EXIT_MS, NOTICE_MS } from "../../read/times.ts";

@@ -1,13 +1,13 @@
 /**
  * Finds the *conditions* that logs report, such as a full disk, with their member, start and end.
  */
-import { groupBy } from "../../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import {
   KINDS,
   type ProblemKind,
   changeBetween,
   changeBy,
-} from "../../../../../workbench/core/problems/index.ts";
+} from "#workbench/core/problems/index.ts";
 import { silenceTells, timeRangeAt } from "../../place/coverage.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { isHint } from "../../read/sign.ts";

@@ -3,7 +3,7 @@ import { CLOCK_ERROR_MS, RETRY_MS } from "../../read/times.ts";
 import { lastBy } from "../fact-index.ts";
 import type { BlamedSign } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
-import { groupBy, memoizeWeak } from "../../../../../viewer/core/base/index.ts";
+import { groupBy, memoizeWeak } from "#viewer/core/base/index.ts";
 
 /**
  * Assigns the blame for each refusal of a cookie, and returns other lines as they are. A newcomer is

@@ -1,5 +1,5 @@
 /** Distinguishes the lines of a running process from those that only report another crash. */
-import { groupBy, memoizeWeak } from "../../../../../viewer/core/base/index.ts";
+import { groupBy, memoizeWeak } from "#viewer/core/base/index.ts";
 import { EXIT_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
 import { lastBy, timeAfter } from "../fact-index.ts";
 import type { LogHistory, TimedFact, TimedSign } from "../log-history.ts";

@@ -9,7 +9,7 @@ import type { LinePlace, LoggedFact, ReadLogs } from "../../read/log-reader.ts";
 import type { LogMember, MemberFact } from "../members/members.ts";
 import type { StepBack } from "./steps-back.ts";
 import { PerMember } from "../members/per-member.ts";
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 
 /** A part of a member's logs in which its clock did not jump. */
 export interface ClockRun {

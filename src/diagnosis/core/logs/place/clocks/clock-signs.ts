@@ -1,10 +1,5 @@
 /** Finds evidence of clock offsets other than votes that both ends logged. */
-import {
-  entryOf,
-  firstIndexWhere,
-  groupBy,
-  mapSome,
-} from "../../../../../viewer/core/base/index.ts";
+import { entryOf, firstIndexWhere, groupBy, mapSome } from "#viewer/core/base/index.ts";
 import { type KeptFact, startsUp } from "../../read/log-fact.ts";
 import type { MemberFact, LogMembers } from "../members/members.ts";
 import type { ClockRun } from "./clock-runs.ts";

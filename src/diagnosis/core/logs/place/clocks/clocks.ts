@@ -2,7 +2,7 @@
  * Works out how far the members' clocks were apart, from messages that both ends logged: a request
  * can't arrive before it was sent, nor its answer.
  */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { ClockRun } from "./clock-runs.ts";
 import { clockSignsOf } from "./clock-signs.ts";
 import { type ClockSet, type MemberClock, joinClocks } from "./join-clocks.ts";

@@ -9,7 +9,7 @@
  *
  * So b's clock is between 1,980 and 2,030 ms ahead of a's.
  */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { LogMember, MemberFact, LogMembers } from "../members/members.ts";
 import { type Ballot, isBallot } from "../../read/records/fact-kinds.ts";
 import { PerMember } from "../members/per-member.ts";

@@ -1,9 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  type Step,
-  createSources,
-  secondOf,
-} from "../../../../../../tests/support/core/log-facts-fixture.ts";
+import { type Step, createSources, secondOf } from "#tests/support/core/log-facts-fixture.ts";
 import { splitAtForwardJumps } from "./forward-jumps.ts";
 import { clockRunsOf } from "./clock-runs.ts";
 import { exchangesOf } from "./exchanges.ts";

@@ -17,7 +17,7 @@ import { boundsOf, type Bounds } from "./clocks.ts";
 import { type Exchanges, eachExchange } from "./exchanges.ts";
 import type { MemberFact, LogMembers } from "../members/members.ts";
 import { CLOCK_ERROR_MS } from "../../read/times.ts";
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 
 /** The most jumps that are looked for, because each takes another pass over all messages. */
 const JUMPS_LIMIT = 20;

@@ -8,7 +8,7 @@
  *
  * Two sets are joined at a time, the surest pair first, until one is left.
  */
-import { groupBy } from "../../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import { ZONE_LIMIT_MS, nearestZone } from "../../read/log-time.ts";
 import { CLOCK_ERROR_MS, HOUR_MS, NOTICE_MS, SAME_EVENT_MS } from "../../read/times.ts";
 import type { ClockRun } from "./clock-runs.ts";

@@ -2,7 +2,7 @@
  * Reports the steps back in a log's time that weren't corrected. We can't tell whether the clock
  * was set back there or older lines follow newer ones, so the answer gets a note.
  */
-import { displayText } from "../../../../../viewer/core/base/index.ts";
+import { displayText } from "#viewer/core/base/index.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../../read/log-reader.ts";
 import { groupSegments } from "../../read/records/segments.ts";
 import { fileName } from "../../read/unread-lines.ts";

@@ -1,5 +1,5 @@
 /** Removes names that several members may share, so that those members aren't merged into one. */
-import { entryOf, groupBy, mapSome } from "../../../../../viewer/core/base/index.ts";
+import { entryOf, groupBy, mapSome } from "#viewer/core/base/index.ts";
 import { type KeptFact, type LoggedFact, areOfOneLine } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { factRecord } from "../../read/records/fact-record.ts";

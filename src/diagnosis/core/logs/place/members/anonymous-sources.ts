@@ -4,7 +4,7 @@ import { type LoggedFact, areOfOneLine } from "../../read/log-fact.ts";
 import { breaksItsCourse, changesPeers, hasThreeLogs, runsOf } from "./one-course.ts";
 import { isUndated } from "../../read/log-time.ts";
 import { fileName } from "../../read/unread-lines.ts";
-import { countOf, mapSome, plural } from "../../../../../viewer/core/base/index.ts";
+import { countOf, mapSome, plural } from "#viewer/core/base/index.ts";
 import {
   CLOCK_ERROR_MS,
   JUMP_MS,

@@ -1,5 +1,5 @@
 /** Drops the lines of processes that have never taken part in the cluster. */
-import { groupBy } from "../../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { LoggedFact } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS } from "../../read/times.ts";

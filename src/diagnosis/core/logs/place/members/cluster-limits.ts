@@ -1,5 +1,5 @@
 /** Checks whether logs describe a cluster that is too large to analyse. */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { ReadLogs } from "../../read/log-reader.ts";
 import { hostOf } from "./addresses.ts";
 import { othersIn } from "./members.ts";

@@ -3,7 +3,7 @@
  * `forget_cluster_node` logs up to three steps, but each alone proves nothing: the first is only an
  * attempt, and `rabbitmq-queues shrink` and `rabbitmq-streams shrink` log the other two.
  */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { LoggedFact, RemovalStep } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { factRecord } from "../../read/records/fact-record.ts";

@@ -2,8 +2,8 @@
 import { ownedBy } from "../../read/records/fact-record.ts";
 import { groupSegments } from "../../read/records/segments.ts";
 import type { KeptFact, LoggedFact } from "../../read/log-fact.ts";
-import { entryOf, groupBy } from "../../../../../viewer/core/base/index.ts";
-import { THIS_MEMBER } from "../../../../../workbench/core/problems/index.ts";
+import { entryOf, groupBy } from "#viewer/core/base/index.ts";
+import { THIS_MEMBER } from "#workbench/core/problems/index.ts";
 import {
   type WrittenFact,
   joinByDomain,

@@ -1,7 +1,7 @@
 /**
  * Finds the members that seem to have no log, but may have written one that never names its writer.
  */
-import { memoizeWeak } from "../../../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import type { TimedSign } from "../../read/records/sign-record.ts";
 import { hostOf, isAddress } from "./addresses.ts";
 import type { LogMember, TimedFact } from "./members.ts";

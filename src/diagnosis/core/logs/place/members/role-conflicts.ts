@@ -1,10 +1,5 @@
 /** Finds logs that can't be one member's, because they have different roles at the same time. */
-import {
-  entryOf,
-  firstIndexWhere,
-  groupBy,
-  memoizeWeak,
-} from "../../../../../viewer/core/base/index.ts";
+import { entryOf, firstIndexWhere, groupBy, memoizeWeak } from "#viewer/core/base/index.ts";
 import { writerOf } from "../../read/fact-log.ts";
 import type { LoggedFact } from "../../read/log-fact.ts";
 import { groupSegments } from "../../read/records/segments.ts";

@@ -1,5 +1,5 @@
 /** Names in groups; all names of a group mean the same member. */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 
 export class SameNames {
   readonly #groups = new Map<string, Set<string>>();

@@ -1,5 +1,5 @@
 /** Names logs by their hosts and paths. Only logs of the same member get the same name. */
-import { groupBy } from "../../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 
 /** The lines of one member in one file. */
 export interface LogSource {

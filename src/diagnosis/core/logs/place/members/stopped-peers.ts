@@ -2,7 +2,7 @@
  * Decides when RabbitMQ's "rabbit on node X down" means that a member's server has stopped, as
  * after `stop_app`. A node logs the same line whenever it loses its connection to X.
  */
-import { groupBy, mapSome } from "../../../../../viewer/core/base/index.ts";
+import { groupBy, mapSome } from "#viewer/core/base/index.ts";
 import type { LoggedFact } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { factRecord } from "../../read/records/fact-record.ts";

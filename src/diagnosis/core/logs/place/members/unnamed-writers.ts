@@ -1,7 +1,7 @@
 /**
  * Joins names of one member that no line links directly, by their form or by what other logs show.
  */
-import { groupBy, entryOf } from "../../../../../viewer/core/base/index.ts";
+import { groupBy, entryOf } from "#viewer/core/base/index.ts";
 import type { KeptFact, LoggedFact } from "../../read/log-fact.ts";
 import { isAddress } from "./addresses.ts";
 import type { SameNames } from "./same-names.ts";

@@ -2,7 +2,7 @@
  * Records with a line for each field: `journalctl -o verbose` and `-o export`, and the YAML that
  * `gcloud logging read` prints. Each becomes an object.
  */
-import { parseJson } from "../../../../../viewer/core/base/index.ts";
+import { parseJson } from "#viewer/core/base/index.ts";
 import { isProse } from "../wrappers/records.ts";
 import { type LineForm, RecordPlacer, RECORD_LETTERS } from "./line-form.ts";
 

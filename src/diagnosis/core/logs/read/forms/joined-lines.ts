@@ -1,5 +1,5 @@
 /** Splits records in which a log store, Ansible or Salt has joined several lines of a log. */
-import { parseJson } from "../../../../../viewer/core/base/index.ts";
+import { parseJson } from "#viewer/core/base/index.ts";
 import type { LinesAround } from "../file-context.ts";
 import { isMessage, recordIn } from "../wrappers/records.ts";
 import { DocumentReader } from "./json/document-reader.ts";

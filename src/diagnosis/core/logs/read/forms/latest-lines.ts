@@ -2,7 +2,7 @@
  * Finds each writer's latest line where that is not at an end of the file: an export may have one
  * pod after the other, or one level after the other. Only lines near the latest sample are read.
  */
-import { copyString } from "../../../../../viewer/core/base/index.ts";
+import { copyString } from "#viewer/core/base/index.ts";
 import type { FileContext } from "../file-context.ts";
 import { SAMPLE_BYTES, lineBefore, nextSample } from "../search/samples.ts";
 import type { UnwrappedLine } from "../unwrapped-line.ts";

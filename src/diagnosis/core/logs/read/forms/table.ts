@@ -1,5 +1,5 @@
 /** A table with a header, as CSV, as TSV or drawn with bars. Each row becomes an object. */
-import { cellsIn } from "../../../../../viewer/core/base/index.ts";
+import { cellsIn } from "#viewer/core/base/index.ts";
 import { bestOf, hasSystemWords } from "../wrappers/records.ts";
 import { weightAsWriter } from "../wrappers/writer-labels.ts";
 import { type LineForm, RecordPlacer, RECORD_LETTERS, preambleOf } from "./line-form.ts";

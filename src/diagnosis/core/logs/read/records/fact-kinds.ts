@@ -2,7 +2,7 @@
  * Filters that speed up searches among facts, by leaving out the many election facts and repeats.
  */
 import type { KeptFact, LoggedFact } from "../log-fact.ts";
-import { memoizeWeak } from "../../../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 
 export type Ballot = Extract<
   KeptFact,

@@ -2,7 +2,7 @@
  * Carries facts and signs from one thread to another. A structured clone of a million objects
  * takes longer than reading their lines, so they travel as columns that refer to a few objects.
  */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { KeptFact } from "../log-fact.ts";
 import { FactRecord } from "./fact-record.ts";
 import { sharedName } from "./shared-names.ts";

@@ -3,7 +3,7 @@
  * log. Code that needs only those fields can look at one fact per segment.
  */
 import type { LoggedFact } from "../log-fact.ts";
-import { memoizeWeak } from "../../../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 
 type Segment = Pick<LoggedFact, "file" | "source" | "system" | "program" | "group">;
 type Group<Item> = readonly [Item, ...Item[]];

@@ -2,7 +2,7 @@
 import type { LogSystem } from "../log-fact.ts";
 import { ANY_SYSTEM, SYSTEMS } from "../systems/index.ts";
 import { type FoundLines, type MarkedWords, WordSearch } from "./word-search.ts";
-import { memoizeWeak } from "../../../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 
 /** The bit for a mark. The lowest bits are taken by the systems, in the order of `SYSTEMS`. */
 const bit = (place: number): number => 1 << (SYSTEMS.length + place);

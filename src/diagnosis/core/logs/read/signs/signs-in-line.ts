@@ -2,8 +2,8 @@
  * Finds the signs of problems in one line, from the systems' patterns and from the line's facts.
  */
 import { withoutRecord } from "../wrappers/cut-record.ts";
-import { isObject, mapSome } from "../../../../../viewer/core/base/index.ts";
-import { KINDS } from "../../../../../workbench/core/problems/index.ts";
+import { isObject, mapSome } from "#viewer/core/base/index.ts";
+import { KINDS } from "#workbench/core/problems/index.ts";
 import { firstMatch } from "../first-match.ts";
 import type { LineSigns, LogFact, LogSystem, OwnedFact } from "../log-fact.ts";
 import { maskParsed } from "../masked-facts.ts";

@@ -1,5 +1,5 @@
 /** Helpers for writing the patterns that turn a system's log lines into facts. */
-import type { JsonObject } from "../../../../../viewer/core/base/index.ts";
+import type { JsonObject } from "#viewer/core/base/index.ts";
 import type { LinePattern, LogFact, LogRole, Loss, OwnedFact } from "../log-fact.ts";
 
 export type Facts = LogFact | readonly LogFact[];

@@ -1,5 +1,5 @@
 /** Lists the supported systems. To add one, write a file of patterns and add it to `SYSTEMS`. */
-import { memoizeWeak } from "../../../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import { type AlikeMessages, firstMatch } from "../first-match.ts";
 import type { Habits, LogSystem, OwnedFact } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";

@@ -1,5 +1,5 @@
 /** The lines of TiKV, whose Raft is a port of etcd's: one group for each region. */
-import type { JsonObject } from "../../../../../viewer/core/base/index.ts";
+import type { JsonObject } from "#viewer/core/base/index.ts";
 import {
   type LinePattern,
   type LogFact,

@@ -3,7 +3,7 @@
  * grouped.
  */
 import { withoutRecord } from "../wrappers/cut-record.ts";
-import { copyString } from "../../../../../viewer/core/base/index.ts";
+import { copyString } from "#viewer/core/base/index.ts";
 import { FAILURES } from "../search/line-block.ts";
 import type { UnwrappedLine } from "../unwrapped-line.ts";
 

@@ -4,7 +4,7 @@
  * A line has wrappers around what the program itself logged. `state.isInside` becomes true once we
  * are inside them all, which a log level or the program's own format shows.
  */
-import { isObject, parseJson } from "../../../../../viewer/core/base/index.ts";
+import { isObject, parseJson } from "#viewer/core/base/index.ts";
 import { pairsIn } from "./records.ts";
 import { logTimeOf, timestampAt } from "./timestamps.ts";
 import { type Unwrapping, setTime, addLabels } from "../unwrapped-line.ts";

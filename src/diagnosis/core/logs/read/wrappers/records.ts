@@ -3,7 +3,7 @@
  * tries well-known keys first, and otherwise picks the values that look most like a message and a
  * time.
  */
-import { type JsonObject, isObject, parseJson } from "../../../../../viewer/core/base/index.ts";
+import { type JsonObject, isObject, parseJson } from "#viewer/core/base/index.ts";
 import type { LogTime } from "../log-time.ts";
 import { LineBlock, MARK } from "../search/line-block.ts";
 import { timestampAt } from "./timestamps.ts";

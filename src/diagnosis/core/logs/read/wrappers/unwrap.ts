@@ -10,7 +10,7 @@ import {
   maskSecrets,
   mayHoldSecret,
   rewriteJson,
-} from "../../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import { ZONE_LIMIT_MS } from "../log-time.ts";
 import { cutPrefixes } from "./known-prefixes.ts";
 import { labelsIn, placesIn } from "./prefix-words.ts";

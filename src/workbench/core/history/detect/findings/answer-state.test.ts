@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { type Verdict, verdictsOf } from "../../../../../../tests/support/verdicts.ts";
-import { type Line, entriesOf } from "../../../../../../tests/verification/laws/stream.ts";
-import type { Message, NodeReport } from "../../../../../viewer/core/protocol/index.ts";
+import { type Verdict, verdictsOf } from "#tests/support/verdicts.ts";
+import { type Line, entriesOf } from "#tests/verification/laws/stream.ts";
+import type { Message, NodeReport } from "#viewer/core/protocol/index.ts";
 
 /** Real daemons. Three followers are thawed, and host-4 answers their requests for votes. */
 const THAWED = gunzipSync(

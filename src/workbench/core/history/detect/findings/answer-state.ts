@@ -3,14 +3,14 @@
  * three steps: `updateTimestamps` records what is new, `answerStateOf` names the member's state, and
  * `judgementOf` turns that state into a finding or a doubt. Only the first step changes anything.
  */
-import { type ClusterNode, isUnreachable } from "../../../../../viewer/core/cluster/index.ts";
+import { type ClusterNode, isUnreachable } from "#viewer/core/cluster/index.ts";
 import {
   type LeaderTerm,
   type MessageTime,
   REPLICATION_TIMEOUT_MS,
   elapsed,
 } from "../../../stream/failure-detector/index.ts";
-import { originTraits, REACTION_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { originTraits, REACTION_MS } from "#viewer/core/protocol/index.ts";
 import { isOutOfReach } from "../../../stream/partitions/index.ts";
 import {
   type Judgement,

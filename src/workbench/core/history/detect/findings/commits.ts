@@ -1,5 +1,5 @@
 /** Remembers when an index reached each value, so that lag can be measured in time. */
-import { firstIndexWhere } from "../../../../../viewer/core/base/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
 
 export interface ObservedCommit<Time> {
   readonly index: number;

@@ -1,5 +1,5 @@
 /** Counts the elections that failed during an incident. A stream may miss some, so it is a lower bound. */
-import { groupBy } from "../../../../../viewer/core/base/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
 import type { Incident, Leadership } from "../incidents/index.ts";
 
 export function failedElectionCounter(

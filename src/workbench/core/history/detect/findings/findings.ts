@@ -1,12 +1,8 @@
 /** What a detector is, and the class in which it keeps its findings. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { StreamFinding, StreamKind } from "../../../problems/index.ts";
-import type { ClusterChange, KnownNodes } from "../../../../../viewer/core/cluster/index.ts";
-import type {
-  EventMessage,
-  NodeReport,
-  StateMessage,
-} from "../../../../../viewer/core/protocol/index.ts";
+import type { ClusterChange, KnownNodes } from "#viewer/core/cluster/index.ts";
+import type { EventMessage, NodeReport, StateMessage } from "#viewer/core/protocol/index.ts";
 
 /**
  * A detector watches a stream for one sort of trouble. It extends `Findings`, implements the

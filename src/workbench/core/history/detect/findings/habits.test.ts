@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { verdictAt } from "../../../../../../tests/support/verdicts.ts";
+import { verdictAt } from "#tests/support/verdicts.ts";
 
 /** host-1 is down. host-4 and host-5 have stored entry 10, whose id is cd0ce12b, under term 3. */
 const RUN = gunzipSync(

@@ -1,6 +1,6 @@
 /** What the parts of the health rule look at, and what each of them may answer. */
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
-import type { ClusterNode, KnownNodes } from "../../../../../viewer/core/cluster/index.ts";
+import type { ClusterNode, KnownNodes } from "#viewer/core/cluster/index.ts";
 import type {
   ContactTable,
   MessageTime,

@@ -1,14 +1,14 @@
 /** The second question of the health rule: does each member have what was committed 5 s ago? */
-import { entryOf, instant } from "../../../../../viewer/core/base/index.ts";
+import { entryOf, instant } from "#viewer/core/base/index.ts";
 import { changeBy } from "../../../problems/index.ts";
-import { type ClusterNode, isTakingPart } from "../../../../../viewer/core/cluster/index.ts";
+import { type ClusterNode, isTakingPart } from "#viewer/core/cluster/index.ts";
 import {
   type MessageTime,
   REPLICATION_TIMEOUT_MS,
   elapsed,
 } from "../../../stream/failure-detector/index.ts";
 import { CATCH_UP_LIMIT_MS, GapTrend } from "../../../stream/replicated-log/index.ts";
-import { SKEW_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { SKEW_MS } from "#viewer/core/protocol/index.ts";
 import type { MemberTimestamps } from "./answer-state.ts";
 import { isFarBehind } from "./commits.ts";
 import type { Doubt } from "./doubts.ts";

@@ -1,8 +1,8 @@
 /** The ledger's rules: what counts as committed, where a log ends, and which entry waits. */
 import { expect, it } from "vitest";
-import { type JsonObject, instant, ok } from "../../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../../viewer/core/event-log/index.ts";
-import type { Message, RaftFacts } from "../../../../../viewer/core/protocol/index.ts";
+import { type JsonObject, instant, ok } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import type { Message, RaftFacts } from "#viewer/core/protocol/index.ts";
 import { Intake } from "../../intake/index.ts";
 
 /** n1 leads n2 and n3, and nobody has reported an index yet. Each message comes a second later. */

@@ -21,13 +21,13 @@
  * with `lastLogIndex` 440. The ledger then shows that n3 lacks entry 441, and since when that entry
  * is known to be committed. Whether that is a problem is decided by `replication.ts`.
  */
-import { type JsonObject, entryOf, isObject } from "../../../../../viewer/core/base/index.ts";
+import { type JsonObject, entryOf, isObject } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
   type KnownNodes,
   isTakingPart,
-} from "../../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import { type MessageTime, elapsed } from "../../../stream/failure-detector/index.ts";
 import { endInRefusal, wholeNumber } from "../../../stream/journal/index.ts";
 import {
@@ -38,7 +38,7 @@ import {
   originTraits,
   parseNodeState,
   SKEW_MS,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { EntryIds } from "../../../stream/replicated-log/index.ts";
 import { Commits, type ObservedCommit } from "./commits.ts";
 import { type LogEnd, MemberLog } from "./member-log.ts";

@@ -2,10 +2,10 @@
  * Tracks what is known of one member's log: from the member's reports, from its replies, and from
  * the requests that it sends as the leader. ledger.ts keeps one such record for each member.
  */
-import type { JsonObject } from "../../../../../viewer/core/base/index.ts";
+import type { JsonObject } from "#viewer/core/base/index.ts";
 import type { MessageTime } from "../../../stream/failure-detector/index.ts";
 import { wholeNumber } from "../../../stream/journal/index.ts";
-import type { RaftFacts } from "../../../../../viewer/core/protocol/index.ts";
+import type { RaftFacts } from "#viewer/core/protocol/index.ts";
 
 /** Where a member's log ends, by the best evidence. */
 export interface LogEnd {

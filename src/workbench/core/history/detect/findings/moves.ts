@@ -2,17 +2,13 @@
  * Remembers the members that have a new address, until they answer there. pfsd takes a new port at
  * each start, and its leader may call the old one for a while, which looks like a cut.
  */
-import {
-  type ClusterChange,
-  type KnownNodes,
-  isTakingPart,
-} from "../../../../../viewer/core/cluster/index.ts";
+import { type ClusterChange, type KnownNodes, isTakingPart } from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
   electionKindOf,
   originTraits,
   preVoteKindOf,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { RESUME_MS, type ReplicationFinding } from "./judgement.ts";
 
 interface Move {

@@ -2,8 +2,8 @@
  * Remembers the sides that each search for a partition saw, which are those of the live graph. A card
  * needs longer evidence, so slow motion would otherwise lack a cut that the viewer has just watched.
  */
-import { firstIndexWhere } from "../../../../../viewer/core/base/index.ts";
-import type { Sides } from "../../../../../viewer/core/protocol/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
+import type { Sides } from "#viewer/core/protocol/index.ts";
 
 /** The most sightings in memory; the oldest is dropped first. */
 const SIGHTINGS_LIMIT = 2_000;

@@ -3,7 +3,7 @@
  * and other sides make another partition. Members seem to change sides for a moment while a cut
  * begins or heals, so a change counts only once it has lasted.
  */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type StreamFinding,
   type When,
@@ -18,8 +18,8 @@ import {
   isCutOff,
   isTakingPart,
   isUnreachable,
-} from "../../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { SILENCE_MS } from "../../../stream/merge/exporter-stream.ts";
 import type { StreamState } from "../../../stream/stream-state/index.ts";
 import {
@@ -29,14 +29,14 @@ import {
   REACTION_MS,
   STAGGER_MS,
   originTraits,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   PARTITION_NODES_LIMIT,
   commitText,
   sidesByReach,
   partitionAt,
 } from "../../../stream/partitions/index.ts";
-import type { Partition } from "../../../../../viewer/core/picture/overlays/index.ts";
+import type { Partition } from "#viewer/core/picture/overlays/index.ts";
 import { type Detector, FINDING_DEFAULTS, Findings, type Moment } from "./findings.ts";
 import { PartitionSightings } from "./partition-sightings.ts";
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { verdictAt, verdictsOf } from "../../../../../../tests/support/verdicts.ts";
+import { verdictAt, verdictsOf } from "#tests/support/verdicts.ts";
 
 const recording = (name: string): string =>
   gunzipSync(readFileSync(`tests/fixtures/exporter-runs/hashicorp-${name}.ndjson.gz`)).toString();

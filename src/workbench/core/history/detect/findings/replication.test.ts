@@ -1,8 +1,8 @@
 /** When the health rule's findings begin and end. `tests/findings` has its verdicts. */
 import { expect, it } from "vitest";
-import { instant, ok } from "../../../../../viewer/core/base/index.ts";
-import { createEventLog } from "../../../../../viewer/core/event-log/index.ts";
-import type { Message, Origin, RaftFacts } from "../../../../../viewer/core/protocol/index.ts";
+import { instant, ok } from "#viewer/core/base/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
+import type { Message, Origin, RaftFacts } from "#viewer/core/protocol/index.ts";
 import { Intake } from "../../intake/index.ts";
 
 const OURS = { kind: "hashicorp/raft", exporters: [] };

@@ -1,8 +1,8 @@
 /** What follows from reported cuts is kept, but only while the cuts and the nodes stay the same. */
 import { expect, it } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import { type Cluster, EMPTY_CLUSTER, reduce } from "../../../../../viewer/core/cluster/index.ts";
-import type { NodeReport } from "../../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import type { NodeReport } from "#viewer/core/protocol/index.ts";
 import { cutNetworkOf } from "../../../stream/partitions/index.ts";
 import { ReportedCuts } from "./reported-cuts.ts";
 

@@ -1,17 +1,13 @@
 /** Collects the partitions and cut links that a source reports in `origin.cuts`. */
-import { isSameList } from "../../../../../viewer/core/base/index.ts";
+import { isSameList } from "#viewer/core/base/index.ts";
 import {
   type StreamFinding,
   changeBetween,
   changeBy,
   separatesMore,
 } from "../../../problems/index.ts";
-import {
-  type KnownCut,
-  type KnownNodes,
-  isLinkCut,
-} from "../../../../../viewer/core/cluster/index.ts";
-import { type Sides, REVISION_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { type KnownCut, type KnownNodes, isLinkCut } from "#viewer/core/cluster/index.ts";
+import { type Sides, REVISION_MS } from "#viewer/core/protocol/index.ts";
 import {
   canBePartitioned,
   commitText,

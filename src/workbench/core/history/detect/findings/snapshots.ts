@@ -1,7 +1,7 @@
 /** Collects the snapshots that members are sent. They are no problems, but the history tells them. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
-import type { ClusterChange, KnownNodes } from "../../../../../viewer/core/cluster/index.ts";
-import type { EventMessage } from "../../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { ClusterChange, KnownNodes } from "#viewer/core/cluster/index.ts";
+import type { EventMessage } from "#viewer/core/protocol/index.ts";
 import { wholeNumber } from "../../../stream/journal/index.ts";
 import type { SnapshotIncident } from "../incidents/index.ts";
 import { MemberSnapshots } from "../replicated-log/snapshots.ts";

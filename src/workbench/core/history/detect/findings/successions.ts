@@ -11,12 +11,8 @@ import {
   isIsolated,
   isLeading,
   isUnreachable,
-} from "../../../../../viewer/core/cluster/index.ts";
-import {
-  type EventMessage,
-  type Origin,
-  originTraits,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type EventMessage, type Origin, originTraits } from "#viewer/core/protocol/index.ts";
 import { Churn, type LeaderChange } from "./churn.ts";
 import type { Detector, Moment } from "./findings.ts";
 

@@ -8,15 +8,15 @@ import {
   isUnreachable,
   isTakingPart,
   seesOnlyMinority,
-} from "../../../../../viewer/core/cluster/index.ts";
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import { PARTITION_NODES_LIMIT, areOnOtherSides } from "../../../stream/partitions/index.ts";
 import {
   type EventMessage,
   STAGGER_MS,
   readsAsReply,
   originTraits,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { type Detector, Findings, type Moment, FINDING_DEFAULTS } from "./findings.ts";
 
 /** Collects the times in which a member was frozen or cut off, as far as the source can tell. */

@@ -7,7 +7,7 @@
  * waits for something else, and proves nothing until it starts anew.
  */
 import { changeBy } from "../../../problems/index.ts";
-import { type ClusterNode, isTakingPart } from "../../../../../viewer/core/cluster/index.ts";
+import { type ClusterNode, isTakingPart } from "#viewer/core/cluster/index.ts";
 import {
   type MessageTime,
   REPLICATION_TIMEOUT_MS,
@@ -21,7 +21,7 @@ import {
   habitsOf,
   isLeaderKind,
   parseNodeState,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import { type Judgement, type Scan, PROVEN } from "./judgement.ts";
 

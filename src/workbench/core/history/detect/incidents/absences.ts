@@ -1,5 +1,5 @@
 /** Records when each member was down, frozen, cut off or out of reach. */
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -8,12 +8,8 @@ import {
   isUnreachable,
   isFrozen,
   silentSince,
-} from "../../../../../viewer/core/cluster/index.ts";
-import {
-  REVISION_MS,
-  REACTION_MS,
-  followsLeader,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { REVISION_MS, REACTION_MS, followsLeader } from "#viewer/core/protocol/index.ts";
 import { withUnwatched } from "./incident.ts";
 import {
   type ClusterUpdate,

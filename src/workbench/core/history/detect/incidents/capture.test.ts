@@ -1,12 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import { decode } from "../../../../../viewer/core/protocol/index.ts";
-import {
-  CAPTURE,
-  captureFrames,
-  createClusterFixture,
-} from "../../../../../../tests/support/core/index.ts";
-import { toldWin } from "../../../../../../tests/support/core/wins.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { CAPTURE, captureFrames, createClusterFixture } from "#tests/support/core/index.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 import { incidentFigures } from "../../tell/figures/index.ts";
 import { incidentRow } from "../../tell/cards/index.ts";
 

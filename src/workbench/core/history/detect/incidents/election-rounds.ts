@@ -1,11 +1,11 @@
 /** Follows the candidates of an election, and counts its rounds. */
-import { type Instant, entryOf } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, entryOf } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   isCandidate,
   isCutOff,
   isUnreachable,
-} from "../../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import { type ClusterUpdate, uuidOfChange } from "./incident-detector.ts";
 
 export interface Candidacy {

@@ -1,12 +1,12 @@
 /** The interface of an incident detector, and the updates that it receives. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   isCandidate,
   isSilentLeader,
   isUnreachable,
-} from "../../../../../viewer/core/cluster/index.ts";
-import { type Origin, followsLeader } from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Origin, followsLeader } from "#viewer/core/protocol/index.ts";
 import type { MemberRoles } from "./members.ts";
 
 /** The cluster after all changes of one instant. */

@@ -1,7 +1,7 @@
 /** The fields that all incidents share, and the interface of a kind. `kinds.ts` lists the kinds. */
-import type { Duration, Instant } from "../../../../../viewer/core/base/index.ts";
-import type { Cluster, NodeStatus } from "../../../../../viewer/core/cluster/index.ts";
-import type { Explanation } from "../../../../../viewer/core/protocol/index.ts";
+import type { Duration, Instant } from "#viewer/core/base/index.ts";
+import type { Cluster, NodeStatus } from "#viewer/core/cluster/index.ts";
+import type { Explanation } from "#viewer/core/protocol/index.ts";
 import type { IncidentDetector, TimeSpan } from "./incident-detector.ts";
 import type { LossRule } from "./role-end.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { createClusterFixture } from "../../../../../../tests/support/core/index.ts";
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { incidentRow } from "../../tell/cards/index.ts";
 
 it.each([

@@ -1,7 +1,7 @@
 /** What becomes of a time without a leader while we can't tell whether somebody leads. */
 import { expect, it } from "vitest";
-import { createClusterFixture } from "../../../../../../tests/support/core/index.ts";
-import { originOf } from "../../../../../../tests/support/core/origins.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
+import { originOf } from "#tests/support/core/origins.ts";
 
 /** a leads and goes down. For one second, the others are unreachable. Then c wins. */
 function outagesFrom(kind: string) {

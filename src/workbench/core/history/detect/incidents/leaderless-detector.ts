@@ -1,17 +1,13 @@
 /** Detects times without a leader, with all elections in them, and other changes of leader. */
-import { type Instant, instant, extended } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, instant, extended } from "#viewer/core/base/index.ts";
 import {
   isCandidate,
   isLeaderless,
   needsEveryMember,
   isTakingPart,
   type YesNoUnknown,
-} from "../../../../../viewer/core/cluster/index.ts";
-import {
-  originTraits,
-  LATE_REPORT_MS,
-  REACTION_MS,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { originTraits, LATE_REPORT_MS, REACTION_MS } from "#viewer/core/protocol/index.ts";
 import { type IncidentBase, withUnwatched } from "./incident.ts";
 import {
   type IncidentDetector,

@@ -1,11 +1,7 @@
 /** Whether a leadership begins with an election that was seen, or only comes into sight. */
 import { expect, it } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import {
-  type ClusterNode,
-  EMPTY_CLUSTER,
-  reduce,
-} from "../../../../../viewer/core/cluster/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type ClusterNode, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import { Leaderships } from "./leaderships.ts";
 import { MemberRoles } from "./members.ts";
 

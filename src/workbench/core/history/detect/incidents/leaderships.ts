@@ -1,5 +1,5 @@
 /** Records who led from when to when. A leader that is cut off or has no majority doesn't count. */
-import { type Instant, instant, extended } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, instant, extended } from "#viewer/core/base/index.ts";
 import {
   type ClusterUpdate,
   LATE_ROLE_MS,
@@ -16,12 +16,8 @@ import {
   isUnreachable,
   seesOnlyMinority,
   silentSince,
-} from "../../../../../viewer/core/cluster/index.ts";
-import {
-  STAGGER_MS,
-  originTraits,
-  followsLeader,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { STAGGER_MS, originTraits, followsLeader } from "#viewer/core/protocol/index.ts";
 
 export interface Leadership {
   readonly uuid: string;

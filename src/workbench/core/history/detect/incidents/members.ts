@@ -20,8 +20,8 @@ import {
   isSingleExporter,
   isTakingPart,
   isFrozen,
-} from "../../../../../viewer/core/cluster/index.ts";
-import { followsLeader } from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { followsLeader } from "#viewer/core/protocol/index.ts";
 
 /** How a node stopped taking part, or leading. */
 export interface NodeLoss {

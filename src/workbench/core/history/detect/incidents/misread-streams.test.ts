@@ -1,15 +1,15 @@
 /** Streams that are easily misread, as real exporters send them, with what is true of them. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { describeSituation, assessSituation } from "../../../stream/analysis/index.ts";
-import { type Cluster, EMPTY_CLUSTER, reduce } from "../../../../../viewer/core/cluster/index.ts";
-import { decode } from "../../../../../viewer/core/protocol/index.ts";
-import { createClusterFixture } from "../../../../../../tests/support/core/index.ts";
+import { type Cluster, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
 import { incidentRow } from "../../tell/cards/index.ts";
 import type { Incident } from "./index.ts";
-import { parseRecording } from "../../../../../../tests/support/core/parse-recording.ts";
-import { toldHandover, toldWin } from "../../../../../../tests/support/core/wins.ts";
+import { parseRecording } from "#tests/support/core/parse-recording.ts";
+import { toldHandover, toldWin } from "#tests/support/core/wins.ts";
 
 function messagesOf(name: string) {
   const text = readFileSync(

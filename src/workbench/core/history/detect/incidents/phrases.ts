@@ -6,7 +6,7 @@ import {
   listOf,
   formatDuration,
   formatWholeSeconds,
-} from "../../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import type { IncidentBase, MessageLosses, RankedStep, SentenceContext } from "./incident.ts";
 
 export const CAUSE_UNKNOWN = "The cause is unknown.";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createClusterFixture } from "../../../../../../tests/support/core/index.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
 
 it.each([1, 2])(
   "blames a leader's removal, not its predecessor that is answered in term %i",

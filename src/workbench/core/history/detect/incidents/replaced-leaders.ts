@@ -2,7 +2,7 @@
  * Remembers who still claimed to lead when the leader of a newer term was lost. A majority knows that
  * term, so such a member doesn't get the lead back.
  */
-import { originTraits } from "../../../../../viewer/core/protocol/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import type { ClusterUpdate } from "./incident-detector.ts";
 
 export class ReplacedLeaders {

@@ -2,14 +2,9 @@
  * Tells a restart from a return. A member that is called down may only have been cut off, but no
  * running member loses its commit index.
  */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
-import type { ClusterChange, ClusterNode } from "../../../../../viewer/core/cluster/index.ts";
-import {
-  type Origin,
-  committedIn,
-  habitsOf,
-  followsLeader,
-} from "../../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { ClusterChange, ClusterNode } from "#viewer/core/cluster/index.ts";
+import { type Origin, committedIn, habitsOf, followsLeader } from "#viewer/core/protocol/index.ts";
 import { uuidOfChange } from "./incident-detector.ts";
 
 export interface Restart {

@@ -1,6 +1,6 @@
 /** How a leader was lost, and the type of the rule that decides it as the leader's role ends. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
-import type { HigherTerm } from "../../../../../viewer/core/cluster/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import type { HigherTerm } from "#viewer/core/cluster/index.ts";
 import type { ClusterUpdate } from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
 

@@ -3,8 +3,8 @@
  * is known to miss calls. And merged local views need a while to tell a dead member from a frozen
  * one, so their passing verdicts are dropped.
  */
-import { groupBy, instant } from "../../../../../viewer/core/base/index.ts";
-import { type Origin, type Problem, listsLate } from "../../../../../viewer/core/protocol/index.ts";
+import { groupBy, instant } from "#viewer/core/base/index.ts";
+import { type Origin, type Problem, listsLate } from "#viewer/core/protocol/index.ts";
 import type { Absence } from "./kinds/absence.ts";
 
 type Found = Pick<

@@ -2,7 +2,7 @@
  * Words who won an election, for the page and the commands alike. The short form is in the present,
  * and names a step. The long form is in the past, and goes into a sentence.
  */
-import { plural } from "../../../../../viewer/core/base/index.ts";
+import { plural } from "#viewer/core/base/index.ts";
 import { namesText } from "./phrases.ts";
 
 /** What is to be said of a win. All names are ready to display. */

@@ -1,5 +1,5 @@
 /** Notices the writes of a quiet cluster: a short burst of entries that follows a pause. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { ReplicationFact } from "../../../stream/journal/index.ts";
 import type { SettledWrites } from "../../../stream/replicated-log/index.ts";
 import type { RebuiltLogs } from "./rebuild-logs.ts";

@@ -1,5 +1,5 @@
 /** What single facts of the tape show of their members. A refusal or a request shows nothing. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { LogTape, ReplicationFact } from "../../../stream/journal/index.ts";
 import type { Evidence } from "../../../stream/replicated-log/index.ts";
 import { factsUntil } from "./tape-reader.ts";

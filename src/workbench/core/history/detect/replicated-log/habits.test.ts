@@ -1,10 +1,10 @@
 /** The rebuilt logs and `pfsd`'s habits, on written messages. */
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../../../tests/support/app/watched-log.ts";
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import type { Message, RaftFacts } from "../../../../../viewer/core/protocol/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Message, RaftFacts } from "#viewer/core/protocol/index.ts";
 import { cellAt } from "../../../stream/replicated-log/index.ts";
-import { originOf } from "../../../../../../tests/support/core/origins.ts";
+import { originOf } from "#tests/support/core/origins.ts";
 
 const AT_NINE = { term: 2, commitIndex: 9, lastApplied: 9, lastLogIndex: 9, lastLogTerm: 2 };
 

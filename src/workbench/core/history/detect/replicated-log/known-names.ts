@@ -1,5 +1,5 @@
 /** Keeps the names of the newest entries. Index and term identify an entry in every log. */
-import type { EntryName, NamedEntry } from "../../../../../viewer/core/protocol/index.ts";
+import type { EntryName, NamedEntry } from "#viewer/core/protocol/index.ts";
 import { type EntryId, nameKey } from "../../../stream/replicated-log/index.ts";
 
 /** At least this many names are kept, and at most twice as many. */

@@ -1,5 +1,5 @@
 /** Notices writes that were seen to stay uncommitted for long, and were then committed after all. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { ReplicationFact } from "../../../stream/journal/index.ts";
 import {
   type SettledWrites,

@@ -1,8 +1,8 @@
 /** Answers the page's questions about the replicated log, for any instant of a journal. */
-import { type Instant, START, instant } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, START, instant } from "#viewer/core/base/index.ts";
 import { CELL_MEMBERS_LIMIT, type Journal, reportOf } from "../../../stream/journal/index.ts";
 import type { ConnectionStatus } from "../../../stream/stream-state/index.ts";
-import { habitsOf } from "../../../../../viewer/core/protocol/index.ts";
+import { habitsOf } from "#viewer/core/protocol/index.ts";
 import type {
   EntryId,
   Evidence,

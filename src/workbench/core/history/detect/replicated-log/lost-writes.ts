@@ -2,7 +2,7 @@
  * Collects the writes that a session has lost. Rebuilding the logs costs much in a busy cluster, so
  * they are looked at only where a member's last entry has changed its term, as an overwritten one does.
  */
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import type { LogTape } from "../../../stream/journal/index.ts";
 import type { SettledWrites } from "../../../stream/replicated-log/index.ts";
 import { POLL_DELAY_MS } from "./rebuild-logs.ts";

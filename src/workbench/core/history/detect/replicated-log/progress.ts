@@ -2,7 +2,7 @@
  * Measures how fast the log grows and who is behind. The page draws this as one bar for each member
  * when the cluster is too busy or too large for a cell for each entry.
  */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   CELL_MEMBERS_LIMIT,
   type ReplicationFact,
@@ -10,7 +10,7 @@ import {
   impliedLeaderLog,
   wholeNumber,
 } from "../../../stream/journal/index.ts";
-import { type ExporterHabits, committedIn } from "../../../../../viewer/core/protocol/index.ts";
+import { type ExporterHabits, committedIn } from "#viewer/core/protocol/index.ts";
 import { type LogBar, type LogBars, willCatchUp } from "../../../stream/replicated-log/index.ts";
 import { TERMS_LIMIT } from "./runs.ts";
 

@@ -1,8 +1,8 @@
 /** The rules by which logs are rebuilt, on the example at the top of `rebuild-logs.ts`. */
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../../../tests/support/app/watched-log.ts";
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import type { Message } from "../../../../../viewer/core/protocol/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 
 function report(uuid: string, state: string, term: number, last: number, commitIndex = 5): Message {
   const raft = { term, lastLogIndex: last, lastLogTerm: term, commitIndex };

@@ -19,7 +19,7 @@
  * which follows entry 5 of term 1. Now a's log ends at 6, and its entries 6 and 7 of term 1 are
  * overwritten. They count as a lost write once b's entry 6 is committed.
  */
-import { type Instant, entryOf } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, entryOf } from "#viewer/core/base/index.ts";
 import {
   type CallFact,
   type ReplicationFact,
@@ -30,7 +30,7 @@ import {
   impliedLeaderLog,
   wholeNumber,
 } from "../../../stream/journal/index.ts";
-import { type ExporterHabits, committedIn } from "../../../../../viewer/core/protocol/index.ts";
+import { type ExporterHabits, committedIn } from "#viewer/core/protocol/index.ts";
 import {
   type SettledWrites,
   type MemberLog,

@@ -1,7 +1,7 @@
 /** What is known of one member's log, and how new entries extend or overwrite it. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import { type CallFact, type ReportFact, wholeNumber } from "../../../stream/journal/index.ts";
-import { type ExporterHabits, committedIn } from "../../../../../viewer/core/protocol/index.ts";
+import { type ExporterHabits, committedIn } from "#viewer/core/protocol/index.ts";
 import {
   type MemberLog,
   overlay,

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { START, instant } from "../../../../../viewer/core/base/index.ts";
+import { START, instant } from "#viewer/core/base/index.ts";
 import { MemberSnapshots } from "./snapshots.ts";
 
 it("stops showing a snapshot whose parts no longer come", () => {

@@ -1,5 +1,5 @@
 /** Follows the snapshots that members are sent, from the first call until their logs show them. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { SnapshotFact } from "../../../stream/journal/index.ts";
 import { CATCH_UP_LIMIT_MS, type SentSnapshot } from "../../../stream/replicated-log/index.ts";
 

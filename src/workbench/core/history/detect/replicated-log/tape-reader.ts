@@ -2,9 +2,9 @@
  * Reads the tape (`log-tape.ts`), which keeps the newest facts about the replicated log in chunks.
  * From any chunk on, it rebuilds the members' logs and their progress.
  */
-import { type Instant, firstIndexWhere } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
 import type { ReplicationFact, LogTape } from "../../../stream/journal/index.ts";
-import type { ExporterHabits } from "../../../../../viewer/core/protocol/index.ts";
+import type { ExporterHabits } from "#viewer/core/protocol/index.ts";
 import { Bursts } from "./bursts.ts";
 import { LateCommits } from "./late-commits.ts";
 import { PartialLogs } from "./partial-logs.ts";

@@ -1,5 +1,5 @@
 /** Matches a leader's new entry with the write request that caused it, if only one request fits. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import type { RequestFact } from "../../../stream/journal/index.ts";
 import type { MemberMoment } from "../../../stream/replicated-log/index.ts";
 import { POLL_DELAY_MS } from "./rebuild-logs.ts";

@@ -1,7 +1,7 @@
 /** Following one entry: which copy makes the majority, and who commits a rival entry. */
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../../../tests/support/app/watched-log.ts";
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
 
 function leader(uuid: string, term: number, lastLogIndex: number, commitIndex: number): object {
   return { uuid, state: "leader", raft: { term, lastLogIndex, lastLogTerm: term, commitIndex } };

@@ -1,5 +1,5 @@
 /** Follows one entry while the logs are rebuilt, and notes each step when it first shows. */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { CallFact, ReplicationFact, ReplyFact } from "../../../stream/journal/index.ts";
 import {
   type EntryId,

@@ -1,6 +1,6 @@
 /** The times in which the reader was briefly too busy to date frames by their arrival. */
-import { type Instant, firstIndexWhere } from "../../../../../viewer/core/base/index.ts";
-import { REVISION_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
+import { REVISION_MS } from "#viewer/core/protocol/index.ts";
 
 /** The most of them in memory; the oldest is dropped first. */
 const TIMES_LIMIT = 10_000;

@@ -1,5 +1,5 @@
 /** Compares the cluster after a gap with the one before it: who leads, and who came or went. */
-import { type ClusterNode, isLeading } from "../../../../../viewer/core/cluster/index.ts";
+import { type ClusterNode, isLeading } from "#viewer/core/cluster/index.ts";
 import type { GapChanges, MemberRoles } from "../incidents/index.ts";
 
 /** Returns undefined if no such change is known. */

@@ -1,6 +1,6 @@
 /** The times without a connection. */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
-import { REACTION_MS } from "../../../../../viewer/core/protocol/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
+import { REACTION_MS } from "#viewer/core/protocol/index.ts";
 import {
   type ClusterUpdate,
   type GapChanges,

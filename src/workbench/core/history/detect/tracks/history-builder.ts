@@ -3,14 +3,10 @@
  * incidents. Changes of one instant are judged together, because a `state` lists its nodes one
  * after the other, and the cluster was never in the states in between.
  */
-import { type Instant, START, instant, extended } from "../../../../../viewer/core/base/index.ts";
-import type { ClusterChange } from "../../../../../viewer/core/cluster/index.ts";
-import type { PauseKind } from "../../../../../viewer/core/event-log/index.ts";
-import {
-  type EventMessage,
-  type Origin,
-  electionKindOf,
-} from "../../../../../viewer/core/protocol/index.ts";
+import { type Instant, START, instant, extended } from "#viewer/core/base/index.ts";
+import type { ClusterChange } from "#viewer/core/cluster/index.ts";
+import type { PauseKind } from "#viewer/core/event-log/index.ts";
+import { type EventMessage, type Origin, electionKindOf } from "#viewer/core/protocol/index.ts";
 import {
   type ClusterUpdate,
   type Incident,

@@ -1,7 +1,7 @@
 /** Counts the messages to and from a node while it was cut off, and how many of them were lost. */
-import { type Instant, entryOf } from "../../../../../viewer/core/base/index.ts";
-import { isIsolated } from "../../../../../viewer/core/cluster/index.ts";
-import { OUTCOME, RECORD, type EventLog } from "../../../../../viewer/core/event-log/index.ts";
+import { type Instant, entryOf } from "#viewer/core/base/index.ts";
+import { isIsolated } from "#viewer/core/cluster/index.ts";
+import { OUTCOME, RECORD, type EventLog } from "#viewer/core/event-log/index.ts";
 import type { MessageLosses } from "../incidents/index.ts";
 
 export class LossCounters {

@@ -1,5 +1,5 @@
 /** Each node's status and term over time, who led, and the times without a connection. */
-import { type Instant, compareNames, entryOf } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, compareNames, entryOf } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -7,7 +7,7 @@ import {
   isCutOff,
   nameOf,
   statusOf,
-} from "../../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import { Track } from "./track.ts";
 
 /**

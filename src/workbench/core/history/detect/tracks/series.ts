@@ -3,7 +3,7 @@
  * spans are used up, each two become one, so that a day needs as much memory as a minute. A request
  * and its reply are one kind.
  */
-import { requestKindOf } from "../../../../../viewer/core/protocol/index.ts";
+import { requestKindOf } from "#viewer/core/protocol/index.ts";
 
 export const SPANS_LIMIT = 256;
 /** The shortest span; longer ones are two, four, eight … times as long. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { FINDING_DEFAULTS } from "../findings/findings.ts";
 import { type Incident, boundOf } from "../incidents/index.ts";
 import { Silences } from "./silences.ts";

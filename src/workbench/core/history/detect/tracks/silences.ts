@@ -5,7 +5,7 @@ import {
   firstIndexWhere,
   instant,
   since,
-} from "../../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
 import { CATCH_UP_MS } from "../../../stream/stream-state/index.ts";
 import type { Incident } from "../incidents/index.ts";

@@ -3,13 +3,13 @@
  * members up and the same leader in the same term. Until then they are suspended: they count as
  * ended where the connection was lost, but their detectors remember them.
  */
-import type { Instant } from "../../../../../viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
   isLeading,
   isTakingPart,
-} from "../../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import { CATCH_UP_MS } from "../../../stream/stream-state/index.ts";
 import type { ClusterUpdate, GapChanges, MemberRoles } from "../incidents/index.ts";
 import { findGapChanges } from "./gap-changes.ts";

@@ -3,7 +3,7 @@
  * beginning, a small number (its code) and one more value (its fact). `CodeUnions` tells quickly
  * which codes occur in a range, even if thousands of changes share one pixel.
  */
-import { firstIndexWhere } from "../../../../../viewer/core/base/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
 
 /** The arrays are compacted when this many segments, and more than half, are forgotten. */
 const LEFT_BEHIND = 1_024;

@@ -1,5 +1,5 @@
 /** Which earlier incident explains an election, or a time with no leader or with two? */
-import { STAGGER_MS, REACTION_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { STAGGER_MS, REACTION_MS } from "#viewer/core/protocol/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
 import {
   TOGETHER_MS,

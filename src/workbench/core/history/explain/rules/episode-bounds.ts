@@ -1,5 +1,5 @@
 /** What stays out of an episode, although another rule would put it there? */
-import { STAGGER_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { STAGGER_MS } from "#viewer/core/protocol/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
 import { FAULT_EXPLAINS_MS } from "../placement.ts";
 import { TOGETHER_MS, isFault, isPartition, leaderLossOf } from "../subjects.ts";

@@ -1,7 +1,7 @@
 /** How was the leader lost? Other evidence may say more than the members' roles did. */
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import { isDeposed } from "../../../../../viewer/core/cluster/index.ts";
-import { REACTION_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { isDeposed } from "#viewer/core/cluster/index.ts";
+import { REACTION_MS } from "#viewer/core/protocol/index.ts";
 import type { Incident, LeaderLoss, Leadership, RoleEnd } from "../../detect/incidents/index.ts";
 import {
   type ElectionIncident,

@@ -1,5 +1,5 @@
 /** Which earlier incident explains what happened to a member or a link? */
-import { STAGGER_MS, REACTION_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { STAGGER_MS, REACTION_MS } from "#viewer/core/protocol/index.ts";
 import { separatesMore } from "../../../problems/index.ts";
 import { type Incident, isProblem } from "../../detect/incidents/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** Which earlier incident explains an outage of any kind, or the risk of one? */
 import { stopsWrites } from "../../../stream/analysis/index.ts";
-import { EXACT_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { EXACT_MS } from "#viewer/core/protocol/index.ts";
 import type { Incident, ProblemIncident } from "../../detect/incidents/index.ts";
 import {
   TOGETHER_MS,

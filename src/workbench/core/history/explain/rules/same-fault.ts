@@ -4,12 +4,8 @@
  * doesn't answer the leader. The first finding then ends only because better evidence has come. So
  * the later finding replaces the earlier one, and takes over its beginning.
  */
-import { groupBy } from "../../../../../viewer/core/base/index.ts";
-import {
-  LATE_REPORT_MS,
-  REACTION_MS,
-  STAGGER_MS,
-} from "../../../../../viewer/core/protocol/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
+import { LATE_REPORT_MS, REACTION_MS, STAGGER_MS } from "#viewer/core/protocol/index.ts";
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
 import { type Absence, LATE_ROLE_MS } from "../../detect/incidents/index.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { ACCOUNTS } from "../../../../../../tests/support/core/rule-examples/accounts.ts";
-import { CAUSES } from "../../../../../../tests/support/core/rule-examples/causes.ts";
-import { FINDINGS } from "../../../../../../tests/support/core/rule-examples/findings.ts";
+import { ACCOUNTS } from "#tests/support/core/rule-examples/accounts.ts";
+import { CAUSES } from "#tests/support/core/rule-examples/causes.ts";
+import { FINDINGS } from "#tests/support/core/rule-examples/findings.ts";
 import { RULES, type Rules } from "./table.ts";
 
 const EXAMPLES = [FINDINGS, ACCOUNTS, CAUSES].flatMap((each) => Object.entries(each));

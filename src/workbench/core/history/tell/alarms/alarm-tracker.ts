@@ -4,12 +4,7 @@
  * on, so the passing of time alone raises none. While no messages arrive, active alarms are marked
  * as unconfirmed; once the state is stale, the lost connection raises an alarm of its own.
  */
-import {
-  type Duration,
-  type Instant,
-  instant,
-  since,
-} from "../../../../../viewer/core/base/index.ts";
+import { type Duration, type Instant, instant, since } from "#viewer/core/base/index.ts";
 import { type Incident, INCIDENT_KINDS, kindOf } from "../../detect/incidents/index.ts";
 import type { Alarm } from "./alarm.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { type Alarm, compareUrgency, isUrgent, learnedLeaderlessThreshold } from "./alarm.ts";
 
 const alarm = (type: Alarm["type"], spare?: number): Alarm =>

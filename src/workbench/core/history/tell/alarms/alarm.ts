@@ -6,7 +6,7 @@ import {
   median,
   since,
   formatWholeSeconds,
-} from "../../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import {
   type AlarmText,
   type Incident,

@@ -1,12 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { duration, instant } from "../../../../../viewer/core/base/index.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
-import {
-  LEADERLESS_MS,
-  THREE_NODES,
-  createAlarmFixture,
-} from "../../../../../../tests/support/core/index.ts";
+import { LEADERLESS_MS, THREE_NODES, createAlarmFixture } from "#tests/support/core/index.ts";
 import { type Alarm, alarmText, isUrgent, learnedLeaderlessThreshold } from "./alarm.ts";
 import { ALARMS_LIMIT, END_AFTER_MS } from "./alarm-tracker.ts";
 

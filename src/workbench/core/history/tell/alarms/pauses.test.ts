@@ -1,11 +1,7 @@
 /** Alarms while a source says nothing, on a connection that stands. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  LEADERLESS_MS,
-  THREE_NODES,
-  createAlarmFixture,
-} from "../../../../../../tests/support/core/index.ts";
+import { LEADERLESS_MS, THREE_NODES, createAlarmFixture } from "#tests/support/core/index.ts";
 
 describe("alarms", () => {
   it("wait for a message when a pause is longer than usual: time alone raises none", () => {

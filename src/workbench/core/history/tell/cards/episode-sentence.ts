@@ -6,9 +6,9 @@
  * 3. The aftermath, which is what became of the members that were away: "a woke up, and stepped
  *    down for the higher term 5."
  */
-import { compareNames, plural } from "../../../../../viewer/core/base/index.ts";
+import { compareNames, plural } from "#viewer/core/base/index.ts";
 import { UNWATCHED } from "../../../problems/index.ts";
-import { STAGGER_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { STAGGER_MS } from "#viewer/core/protocol/index.ts";
 import {
   type Absence,
   type GroupContext,

@@ -1,10 +1,5 @@
 import { expect, it } from "vitest";
-import {
-  away,
-  found,
-  foundLate,
-  second,
-} from "../../../../../../tests/support/core/rule-examples/example.ts";
+import { away, found, foundLate, second } from "#tests/support/core/rule-examples/example.ts";
 import { episodeOf } from "../../explain/episode.ts";
 import { mainIncident } from "./episode-text.ts";
 

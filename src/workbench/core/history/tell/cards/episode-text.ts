@@ -1,7 +1,7 @@
 /** Writes the card of an episode: its title and timed steps. `episode-sentence.ts` has its sentence. */
-import { type Instant, duration, formatDuration } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, duration, formatDuration } from "#viewer/core/base/index.ts";
 import { stopsWrites } from "../../../stream/analysis/index.ts";
-import { type Explanation, STAGGER_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { type Explanation, STAGGER_MS } from "#viewer/core/protocol/index.ts";
 import {
   type GroupContext,
   type Incident,

@@ -1,6 +1,6 @@
 /** The words of the card that repeated short gaps share. */
-import { duration, formatDuration, median, sumOf } from "../../../../../viewer/core/base/index.ts";
-import { FIRST_MESSAGE_TIMEOUT_MS } from "../../../../../viewer/core/relay/index.ts";
+import { duration, formatDuration, median, sumOf } from "#viewer/core/base/index.ts";
+import { FIRST_MESSAGE_TIMEOUT_MS } from "#viewer/core/relay/index.ts";
 import type { Gap } from "../../detect/tracks/gaps.ts";
 
 /** The first retry comes within half a second. A longer gap may mean that the server was away. */

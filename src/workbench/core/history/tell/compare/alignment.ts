@@ -1,10 +1,5 @@
 /** Aligns two recordings on one clock, and finds where an instant lies in each. */
-import {
-  type Instant,
-  duration,
-  instant,
-  formatDuration,
-} from "../../../../../viewer/core/base/index.ts";
+import { type Instant, duration, instant, formatDuration } from "#viewer/core/base/index.ts";
 
 export interface RecordingSpan {
   /** When the recording begins, in Unix milliseconds; undefined if it does not say. */

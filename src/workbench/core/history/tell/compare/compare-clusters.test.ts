@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import { type Cluster, EMPTY_CLUSTER, reduce } from "../../../../../viewer/core/cluster/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type Cluster, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import {
   compareClusters,
   hasCommonNodes,

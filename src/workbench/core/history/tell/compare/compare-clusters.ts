@@ -1,5 +1,5 @@
 /** Shows where several exporters of one cluster disagree. It does not decide which one is right. */
-import { type Instant, compareNames, since } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, compareNames, since } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -7,7 +7,7 @@ import {
   assess,
   nameOf,
   statusOf,
-} from "../../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 
 /** One node's status and term, as an exporter reports them. */
 export interface ReportedStatus {

@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { Journal } from "../../../stream/journal/index.ts";
 import { StreamState, type ConnectionStatus } from "../../../stream/stream-state/index.ts";
-import type { Cluster } from "../../../../../viewer/core/cluster/index.ts";
-import { decode } from "../../../../../viewer/core/protocol/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
 import { compareClusters, hasCommonNodes } from "./compare-clusters.ts";
 import { DifferenceSearch, DIVERGENCES_LIMIT, type Divergence } from "./difference-search.ts";
-import { shortOrLong } from "../../../../../../tests/support/core/long.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 interface Came {
   readonly at: number;

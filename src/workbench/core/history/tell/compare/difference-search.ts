@@ -3,7 +3,7 @@
  * differ in another way, or agree again. It reads the changes of both once, and can be paused so
  * that it doesn't block the page.
  */
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   type Journal,
   type JournalEntry,
@@ -19,8 +19,8 @@ import {
   countNode,
   describesNodes,
   isLeading,
-} from "../../../../../viewer/core/cluster/index.ts";
-import type { DecodeResult } from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { DecodeResult } from "#viewer/core/protocol/index.ts";
 import { reportedStatusOf } from "./compare-clusters.ts";
 
 export interface ComparedRecording<Status extends ConnectionStatus> {

@@ -1,6 +1,6 @@
 /** Describes the differences between A and B: “node-2 leads in A, node-3 in B”. */
 import type { Divergence } from "./difference-search.ts";
-import { listOf, countOf } from "../../../../../viewer/core/base/index.ts";
+import { listOf, countOf } from "#viewer/core/base/index.ts";
 import type { NodeComparison, ClusterComparison, ReportedStatus } from "./compare-clusters.ts";
 
 /** The most differences that are listed. Any further ones are only counted. */

@@ -1,17 +1,13 @@
 /** Sorts role changes, vote requests and replies by the candidate's attempt that they belong to. */
-import { entryOf, firstIndexWhere, groupBy } from "../../../../../viewer/core/base/index.ts";
-import {
-  type ClusterNode,
-  isCandidate,
-  statusOf,
-} from "../../../../../viewer/core/cluster/index.ts";
+import { entryOf, firstIndexWhere, groupBy } from "#viewer/core/base/index.ts";
+import { type ClusterNode, isCandidate, statusOf } from "#viewer/core/cluster/index.ts";
 import {
   type Origin,
   habitsOf,
   preVoteKindOf,
   LATE_REPORT_MS,
   followsLeader,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   type ChangeRecord,
   type ElectionRecords,

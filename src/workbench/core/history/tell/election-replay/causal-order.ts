@@ -3,9 +3,9 @@
  * its requests, a request before its reply, the deciding votes before the win. Everything else
  * stays in the order of arrival, because the members' clocks may differ.
  */
-import { groupBy } from "../../../../../viewer/core/base/index.ts";
-import { hasSameStatus, isIsolated } from "../../../../../viewer/core/cluster/index.ts";
-import { LATE_REPORT_MS, followsLeader } from "../../../../../viewer/core/protocol/index.ts";
+import { groupBy } from "#viewer/core/base/index.ts";
+import { hasSameStatus, isIsolated } from "#viewer/core/cluster/index.ts";
+import { LATE_REPORT_MS, followsLeader } from "#viewer/core/protocol/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
 import type { Election } from "../../explain/index.ts";
 import {

@@ -1,5 +1,5 @@
 /** Gives the reply that deposes a leader a step of its own, in which that leader still leads. */
-import { countVoters, isLeading } from "../../../../../viewer/core/cluster/index.ts";
+import { countVoters, isLeading } from "#viewer/core/cluster/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { withStepBefore } from "./added-step.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";

@@ -1,5 +1,5 @@
 /** What is known after each step of an election: the members' roles, and who voted for whom. */
-import { type Instant, entryOf, groupBy, instant } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, entryOf, groupBy, instant } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -8,22 +8,18 @@ import {
   isCandidate,
   isUnreachable,
   majorityOf,
-} from "../../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import {
   type LogPosition,
   LATE_REPORT_MS,
   isLeaderKind,
   usualKindOf,
   positionOf,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import { type Campaign, type VoteAnswer, isSurelyAnswerTo } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
-import type {
-  StepMessage,
-  VoteOutcome,
-  VoteTally,
-} from "../../../../../viewer/core/picture/overlays/index.ts";
+import type { StepMessage, VoteOutcome, VoteTally } from "#viewer/core/picture/overlays/index.ts";
 import {
   type ChangeRecord,
   type ElectionRecords,

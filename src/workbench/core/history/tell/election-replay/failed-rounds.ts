@@ -2,12 +2,12 @@
  * Finds why the rounds of a running election have failed. Only rounds that are over count, so the
  * reason doesn't change with each ballot, and a request that is on its way is never unanswered.
  */
-import { type Instant, groupBy } from "../../../../../viewer/core/base/index.ts";
-import { type Cluster, leadersOf, majorityOf } from "../../../../../viewer/core/cluster/index.ts";
-import { LATE_REPORT_MS, habitsOf, positionOf } from "../../../../../viewer/core/protocol/index.ts";
+import { type Instant, groupBy } from "#viewer/core/base/index.ts";
+import { type Cluster, leadersOf, majorityOf } from "#viewer/core/cluster/index.ts";
+import { LATE_REPORT_MS, habitsOf, positionOf } from "#viewer/core/protocol/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
 import { hasNewerLog } from "./refusals.ts";
-import type { VoteOutcome } from "../../../../../viewer/core/picture/overlays/index.ts";
+import type { VoteOutcome } from "#viewer/core/picture/overlays/index.ts";
 import { addBallot, isVoter, mayMixElections, ownBallot } from "./tally.ts";
 
 /** What can cost a candidate a vote, the most telling first. */

@@ -1,7 +1,7 @@
 /** Says in a few words why nobody won a round of an election, where the stream shows it. */
-import { plural } from "../../../../../viewer/core/base/index.ts";
-import { majorityOf } from "../../../../../viewer/core/cluster/index.ts";
-import { habitsOf, originTraits } from "../../../../../viewer/core/protocol/index.ts";
+import { plural } from "#viewer/core/base/index.ts";
+import { majorityOf } from "#viewer/core/cluster/index.ts";
+import { habitsOf, originTraits } from "#viewer/core/protocol/index.ts";
 import { type Election, isInMinority } from "../../explain/index.ts";
 import type { Campaign } from "./campaigns.ts";
 import { PFSD_FOLLOWERS } from "./refusals.ts";

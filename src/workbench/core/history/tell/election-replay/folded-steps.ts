@@ -6,8 +6,8 @@
  * term 2", and "c votes yes", "d refuses" become "c votes for b". A refusal that changed nothing is
  * only a hollow segment in the winner's ring.
  */
-import { groupBy, plural } from "../../../../../viewer/core/base/index.ts";
-import { LATE_REPORT_MS, followsLeader } from "../../../../../viewer/core/protocol/index.ts";
+import { groupBy, plural } from "#viewer/core/base/index.ts";
+import { LATE_REPORT_MS, followsLeader } from "#viewer/core/protocol/index.ts";
 import { type Beat, type Single, beatOf } from "./beats.ts";
 import type { Campaign } from "./campaigns.ts";
 import { type Phase, isAnswerTo } from "./phases.ts";

@@ -4,7 +4,7 @@
  * For example, terms 2 to 6 fail, and become "Nobody wins terms 2–6". Rounds in which nobody could
  * reach a majority end a beat, because what ends them is the next thing to tell.
  */
-import { groupBy, plural } from "../../../../../viewer/core/base/index.ts";
+import { groupBy, plural } from "#viewer/core/base/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { type Beat, type Single, beatOf } from "./beats.ts";
 import { type RoundReason, explainFailure } from "./failure-reasons.ts";

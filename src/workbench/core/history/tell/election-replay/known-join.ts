@@ -1,12 +1,12 @@
 /** Finds out whether a candidate has learnt of the member that joined last. */
-import { type Instant, instant, memoizeWeak } from "../../../../../viewer/core/base/index.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
+import { type Instant, instant, memoizeWeak } from "#viewer/core/base/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 import {
   LATE_REPORT_MS,
   electionKindOf,
   isLeaderKind,
   usualKindOf,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import type { Campaign } from "./campaigns.ts";
 
 /** Messages from more records before the campaign are not read. */

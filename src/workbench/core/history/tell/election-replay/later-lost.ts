@@ -1,9 +1,5 @@
 /** Finds the messages that were reported as sent, and a little later as not delivered. */
-import {
-  type EventLog,
-  FAILURE_LOOKBACK,
-  isLostAt,
-} from "../../../../../viewer/core/event-log/index.ts";
+import { type EventLog, FAILURE_LOOKBACK, isLostAt } from "#viewer/core/event-log/index.ts";
 
 /**
  * Returns the numbers of the records that report a message as sent which was later reported as

@@ -1,15 +1,7 @@
 /** Finds the stances of the instant in view, and who was the first to ask for votes. */
-import { storedValueOf } from "../../../../../viewer/core/clients/index.ts";
-import {
-  type Cluster,
-  type ClusterNode,
-  isUnreachable,
-} from "../../../../../viewer/core/cluster/index.ts";
-import type {
-  CastVote,
-  Stances,
-  VoteTally,
-} from "../../../../../viewer/core/picture/overlays/index.ts";
+import { storedValueOf } from "#viewer/core/clients/index.ts";
+import { type Cluster, type ClusterNode, isUnreachable } from "#viewer/core/cluster/index.ts";
+import type { CastVote, Stances, VoteTally } from "#viewer/core/picture/overlays/index.ts";
 import type { Campaign } from "./campaigns.ts";
 import type { Reading } from "./read-campaigns.ts";
 import type { ChangeRecord, MessageRecord } from "./read-election.ts";

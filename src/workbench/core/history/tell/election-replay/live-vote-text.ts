@@ -1,5 +1,5 @@
 /** Says in a few words why a round of voting has failed. Slow motion has the details. */
-import { compareNames, countOf } from "../../../../../viewer/core/base/index.ts";
+import { compareNames, countOf } from "#viewer/core/base/index.ts";
 import { type NameOfUuid, namesText } from "../../detect/incidents/index.ts";
 import type { RoundFailure } from "./failed-rounds.ts";
 

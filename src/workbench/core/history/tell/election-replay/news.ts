@@ -2,9 +2,9 @@
  * Tells what happens to the members around the voting: a leader is lost, or a member goes down or
  * comes back. Members that do the same share a beat.
  */
-import { duration, formatWholeSeconds } from "../../../../../viewer/core/base/index.ts";
-import { isTakingPart, isUnreachable } from "../../../../../viewer/core/cluster/index.ts";
-import { followsLeader } from "../../../../../viewer/core/protocol/index.ts";
+import { duration, formatWholeSeconds } from "#viewer/core/base/index.ts";
+import { isTakingPart, isUnreachable } from "#viewer/core/cluster/index.ts";
+import { followsLeader } from "#viewer/core/protocol/index.ts";
 import { type Beat, type Single, beatOf } from "./beats.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { isReturn } from "./phases.ts";

@@ -1,6 +1,6 @@
 /** Quotes what a candidate sent and got back, for sources whose kinds of message we don't know. */
-import { type Instant, firstIndexWhere, groupBy } from "../../../../../viewer/core/base/index.ts";
-import { type EventLog, RECORD } from "../../../../../viewer/core/event-log/index.ts";
+import { type Instant, firstIndexWhere, groupBy } from "#viewer/core/base/index.ts";
+import { type EventLog, RECORD } from "#viewer/core/event-log/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import {
   type MessageRecord,

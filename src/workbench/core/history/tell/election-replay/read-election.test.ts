@@ -1,11 +1,7 @@
 import { expect, it } from "vitest";
-import { reportsOf } from "../../../../../../tests/support/exporter-stream.ts";
-import { START, instant, requireValue } from "../../../../../viewer/core/base/index.ts";
-import {
-  type ClusterNode,
-  EMPTY_CLUSTER,
-  reduce,
-} from "../../../../../viewer/core/cluster/index.ts";
+import { reportsOf } from "#tests/support/exporter-stream.ts";
+import { START, instant, requireValue } from "#viewer/core/base/index.ts";
+import { type ClusterNode, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
 import { withNewTerms } from "./read-election.ts";
 
 function nodeOf(report: string): ClusterNode {

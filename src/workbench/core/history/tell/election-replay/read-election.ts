@@ -1,10 +1,6 @@
 /** Reads one election's records from the event log, and the members as they were before it. */
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
-import {
-  type Cluster,
-  type ClusterNode,
-  isLeading,
-} from "../../../../../viewer/core/cluster/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, type ClusterNode, isLeading } from "#viewer/core/cluster/index.ts";
 import {
   electionKindOf,
   isHeartbeat,
@@ -12,13 +8,9 @@ import {
   readsAsReply,
   usualKindOf,
   LATE_REPORT_MS,
-} from "../../../../../viewer/core/protocol/index.ts";
-import {
-  RECORD,
-  type EventLog,
-  type VoteFacts,
-} from "../../../../../viewer/core/event-log/index.ts";
-import type { StepMessage } from "../../../../../viewer/core/picture/overlays/index.ts";
+} from "#viewer/core/protocol/index.ts";
+import { RECORD, type EventLog, type VoteFacts } from "#viewer/core/event-log/index.ts";
+import type { StepMessage } from "#viewer/core/picture/overlays/index.ts";
 import type { Election } from "../../explain/index.ts";
 
 export interface TimedRecord {

@@ -1,5 +1,5 @@
 /** Says why a voter refused a candidate, where the stream shows it. */
-import { type LogPosition, isBehind } from "../../../../../viewer/core/protocol/index.ts";
+import { type LogPosition, isBehind } from "#viewer/core/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { type Campaign, type VoteAnswer, isSurelyAnswerTo } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";

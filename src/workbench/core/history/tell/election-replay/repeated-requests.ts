@@ -5,8 +5,8 @@
  * If the candidate reports its term, that decides. Otherwise the voters do: a retry goes to those
  * that haven't answered, and a new election to all.
  */
-import { firstIndexWhere, groupBy } from "../../../../../viewer/core/base/index.ts";
-import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { firstIndexWhere, groupBy } from "#viewer/core/base/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import type { ChangeRecord, MessageRecord, TimedRecord } from "./read-election.ts";
 
 export class RepeatedRequests {

@@ -1,10 +1,10 @@
 /** The steps of an election, on written messages: their order, and whose votes count. */
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../../../tests/support/app/watched-log.ts";
-import { split } from "../../../../../../tests/support/core/rule-examples/example.ts";
-import { toldStep } from "../../../../../../tests/support/core/wins.ts";
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import type { Message } from "../../../../../viewer/core/protocol/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import { split } from "#tests/support/core/rule-examples/example.ts";
+import { toldStep } from "#tests/support/core/wins.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Message } from "#viewer/core/protocol/index.ts";
 import type { Election } from "../../explain/index.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import { replayElection } from "./replay-election.ts";

@@ -21,10 +21,10 @@
  * is a candidate", "b asks c", "c votes yes", "b leads". The candidacy has moved before its
  * request, and the vote before the win that needed it.
  */
-import { type Instant, countOf, instant } from "../../../../../viewer/core/base/index.ts";
-import { type Cluster, countVoters } from "../../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
-import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { type Instant, countOf, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, countVoters } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { findAsides } from "./asides.ts";
 import { type Beat, type Single, mergeBeats, withParts } from "./beats.ts";

@@ -2,7 +2,7 @@
  * Divides the single steps of an election into sections, one for each term, and says how each term
  * ended. For example: "Term 1: a led", "Term 2: nobody won", "Term 3: won in 12 ms".
  */
-import { duration, formatDuration } from "../../../../../viewer/core/base/index.ts";
+import { duration, formatDuration } from "#viewer/core/base/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { type Round, describeRun } from "./joined-failures.ts";

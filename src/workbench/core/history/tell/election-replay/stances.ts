@@ -4,14 +4,14 @@ import {
   type ClusterNode,
   isCandidate,
   majorityOf,
-} from "../../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import type {
   CastVote,
   ShownStep,
   Stances,
   VoteTally,
-} from "../../../../../viewer/core/picture/overlays/index.ts";
-import { followsLeader } from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/picture/overlays/index.ts";
+import { followsLeader } from "#viewer/core/protocol/index.ts";
 
 /** A vote that a reply has granted. It is no pre-vote. */
 interface Grant extends CastVote {

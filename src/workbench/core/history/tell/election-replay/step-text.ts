@@ -1,5 +1,5 @@
 /** Puts a step of an election into words. A reason is given only where the stream shows it. */
-import { compareNames, displayText, plural } from "../../../../../viewer/core/base/index.ts";
+import { compareNames, displayText, plural } from "#viewer/core/base/index.ts";
 import {
   isCandidate,
   isIsolated,
@@ -8,12 +8,8 @@ import {
   statusOf,
   isFrozen,
   isSilentLeader,
-} from "../../../../../viewer/core/cluster/index.ts";
-import {
-  habitsOf,
-  originTraits,
-  followsLeader,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { habitsOf, originTraits, followsLeader } from "#viewer/core/protocol/index.ts";
 import {
   LOSS_TEXTS,
   type NameOfUuid,
@@ -25,7 +21,7 @@ import {
 import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 import type { ReplayStep } from "./replay.ts";
-import type { RoleChange, StepMessage } from "../../../../../viewer/core/picture/overlays/index.ts";
+import type { RoleChange, StepMessage } from "#viewer/core/picture/overlays/index.ts";
 import type { Election } from "../../explain/index.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";

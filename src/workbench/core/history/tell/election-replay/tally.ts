@@ -1,21 +1,17 @@
 /** Counts a candidate's votes, for slow motion and for the live picture. */
-import { countOf } from "../../../../../viewer/core/base/index.ts";
+import { countOf } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
   isLearner,
   majorityOf,
   mayLackVoterChange,
-} from "../../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
-import { originTraits } from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import { originTraits } from "#viewer/core/protocol/index.ts";
 import type { Campaign } from "./campaigns.ts";
 import { knowsOfJoin } from "./known-join.ts";
-import type {
-  StepMessage,
-  VoteOutcome,
-  VoteTally,
-} from "../../../../../viewer/core/picture/overlays/index.ts";
+import type { StepMessage, VoteOutcome, VoteTally } from "#viewer/core/picture/overlays/index.ts";
 
 /** Notes the answer of a reply that arrives. A vote that was granted stays so. */
 export function addBallot(

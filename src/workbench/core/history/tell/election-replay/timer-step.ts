@@ -7,29 +7,14 @@
  * must have gone without a heartbeat for as long as its range says or, without a range, until one
  * was overdue.
  */
-import {
-  type Instant,
-  clamp,
-  duration,
-  formatDuration,
-  instant,
-} from "../../../../../viewer/core/base/index.ts";
-import {
-  type Cluster,
-  type ClusterNode,
-  isLearner,
-  statusOf,
-} from "../../../../../viewer/core/cluster/index.ts";
+import { type Instant, clamp, duration, formatDuration, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, type ClusterNode, isLearner, statusOf } from "#viewer/core/cluster/index.ts";
 import type { ElectionTimers } from "../../../stream/stream-state/index.ts";
-import {
-  electionKindOf,
-  habitsOf,
-  hasElectionTimer,
-} from "../../../../../viewer/core/protocol/index.ts";
+import { electionKindOf, habitsOf, hasElectionTimer } from "#viewer/core/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { withStepBefore } from "./added-step.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
-import type { TimerRace, KnownTimer } from "../../../../../viewer/core/picture/overlays/index.ts";
+import type { TimerRace, KnownTimer } from "#viewer/core/picture/overlays/index.ts";
 
 /** Two reports may be delayed so differently, as a share of the longest timeout. */
 const JITTER = 0.05;

@@ -1,5 +1,5 @@
 /** Words a replay's steps for an image that others will see: each message goes by its kind alone. */
-import { memoizeWeak } from "../../../../../viewer/core/base/index.ts";
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import { shareKind } from "../../../stream/sharing/index.ts";
 import type { Replay, ReplayStep } from "./replay.ts";
 import { quote } from "./step-text.ts";

@@ -1,19 +1,14 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { OTHER_KINDS, SPANS_LIMIT } from "../../detect/tracks/series.ts";
-import { duration, instant } from "../../../../../viewer/core/base/index.ts";
-import { decode } from "../../../../../viewer/core/protocol/index.ts";
-import { captureFrames } from "../../../../../../tests/support/core/index.ts";
-import { createEventLog } from "../../../../../viewer/core/event-log/index.ts";
+import { duration, instant } from "#viewer/core/base/index.ts";
+import { decode } from "#viewer/core/protocol/index.ts";
+import { captureFrames } from "#tests/support/core/index.ts";
+import { createEventLog } from "#viewer/core/event-log/index.ts";
 import { edgeShares, kindShares } from "./shares.ts";
 import { leadershipFigures } from "./summary.ts";
-import {
-  UUIDS,
-  moves,
-  naive,
-  written,
-} from "../../../../../../tests/support/core/written-fixture.ts";
-import { shortOrLong } from "../../../../../../tests/support/core/long.ts";
+import { UUIDS, moves, naive, written } from "#tests/support/core/written-fixture.ts";
+import { shortOrLong } from "#tests/support/core/long.ts";
 
 describe("messages and active nodes over time", () => {
   it("equals a plain count, for any event log, however it is cut and read", async () => {

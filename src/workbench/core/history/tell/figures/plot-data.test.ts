@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { plotDataOf } from "./plot-data.ts";
-import { written } from "../../../../../../tests/support/core/written-fixture.ts";
+import { written } from "#tests/support/core/written-fixture.ts";
 
 function beat(kind: string) {
   return { type: "event", source: "a", target: "b", details: kind } as const;

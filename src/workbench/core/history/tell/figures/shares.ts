@@ -1,6 +1,6 @@
 /** Computes the largest shares of all messages, by kind and by edge. */
-import { requestKindOf } from "../../../../../viewer/core/protocol/index.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
+import { requestKindOf } from "#viewer/core/protocol/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 
 interface Share<T> {
   readonly of: T;

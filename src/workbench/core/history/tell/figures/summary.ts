@@ -7,7 +7,7 @@ import {
   median,
   since,
   sumOf,
-} from "../../../../../viewer/core/base/index.ts";
+} from "#viewer/core/base/index.ts";
 import type { Leadership } from "../../detect/tracks/index.ts";
 import type { EventLogHistory } from "../../intake/index.ts";
 import type { Incident, IncidentBase } from "../../detect/incidents/index.ts";

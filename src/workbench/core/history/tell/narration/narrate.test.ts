@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
   apply,
   closeDraft,
   openDraft,
   markStale,
-} from "../../../../../viewer/core/cluster/index.ts";
-import { type Message, decode } from "../../../../../viewer/core/protocol/index.ts";
-import { captureFrames } from "../../../../../../tests/support/core/index.ts";
-import { toldWin } from "../../../../../../tests/support/core/wins.ts";
+} from "#viewer/core/cluster/index.ts";
+import { type Message, decode } from "#viewer/core/protocol/index.ts";
+import { captureFrames } from "#tests/support/core/index.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 import { type Narration, createNarrator } from "./narrate.ts";
 
 type Said = readonly [seconds: number, message: Message | "reconnected"];

@@ -3,7 +3,7 @@
  * narrator remembers how the last leader was lost, so that it can say "b became leader, 1.2 s after
  * a went down".
  */
-import { type Instant, since, formatDuration } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, since, formatDuration } from "#viewer/core/base/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -13,8 +13,8 @@ import {
   isUnreachable,
   nameOf,
   hasSameStatus,
-} from "../../../../../viewer/core/cluster/index.ts";
-import { followsLeader } from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/cluster/index.ts";
+import { followsLeader } from "#viewer/core/protocol/index.ts";
 import { longWin, shortWin } from "../../detect/incidents/index.ts";
 
 export interface Narration {

@@ -3,12 +3,8 @@
  * answer out by Raft's rules, and the stream shows that answer. Each rule looks at one step as the
  * answer, and reads only its facts and those of its neighbours.
  */
-import type { ClusterNode } from "../../../../../viewer/core/cluster/index.ts";
-import {
-  LATE_REPORT_MS,
-  requestKindOf,
-  followsLeader,
-} from "../../../../../viewer/core/protocol/index.ts";
+import type { ClusterNode } from "#viewer/core/cluster/index.ts";
+import { LATE_REPORT_MS, requestKindOf, followsLeader } from "#viewer/core/protocol/index.ts";
 import { type EntryId, termInRuns } from "../../../stream/replicated-log/index.ts";
 import type { Replay, ReplayStep } from "../election-replay/index.ts";
 import type { Question } from "./question.ts";

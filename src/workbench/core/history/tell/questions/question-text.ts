@@ -1,11 +1,5 @@
 /** Puts a question and its answer into words. */
-import {
-  capital,
-  compareNames,
-  inWords,
-  listOf,
-  plural,
-} from "../../../../../viewer/core/base/index.ts";
+import { capital, compareNames, inWords, listOf, plural } from "#viewer/core/base/index.ts";
 import { type EntryId, letterOf, nameIn } from "../../../stream/replicated-log/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { Replay } from "../election-replay/index.ts";

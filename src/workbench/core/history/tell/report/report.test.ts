@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
 import { type IncidentExport, reportCsv, reportJson } from "./report.ts";
 

@@ -1,5 +1,5 @@
 /** Writes incidents and figures as CSV and JSON. Fields: docs/reference/json.md. */
-import { type Instant, displayText } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, displayText } from "#viewer/core/base/index.ts";
 import {
   type GroupContext,
   type Incident,

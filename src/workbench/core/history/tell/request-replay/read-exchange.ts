@@ -3,15 +3,11 @@
  * after it, and the answers. Without indexes only their order is known, and not what a call carried
  * or whether it was accepted.
  */
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
-import { type Cluster, isLeading } from "../../../../../viewer/core/cluster/index.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
-import {
-  isLeaderReply,
-  readsAsReply,
-  usualKindOf,
-} from "../../../../../viewer/core/protocol/index.ts";
-import type { StepMessage } from "../../../../../viewer/core/picture/overlays/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, isLeading } from "#viewer/core/cluster/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
+import { isLeaderReply, readsAsReply, usualKindOf } from "#viewer/core/protocol/index.ts";
+import type { StepMessage } from "#viewer/core/picture/overlays/index.ts";
 import { SEARCH_LIMIT, type WriteRequest, recordAfter } from "./write-requests.ts";
 
 /** A call or an answer belongs to the exchange if it comes within this time of the request. */

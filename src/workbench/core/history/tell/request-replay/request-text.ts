@@ -2,19 +2,8 @@
  * Puts the exchange of a write request into words. None of them says that the write is stored or
  * committed, because the source doesn't.
  */
-import {
-  capital,
-  compareNames,
-  inWords,
-  listOf,
-  plural,
-} from "../../../../../viewer/core/base/index.ts";
-import {
-  type Cluster,
-  isLearner,
-  leadersOf,
-  majorityOf,
-} from "../../../../../viewer/core/cluster/index.ts";
+import { capital, compareNames, inWords, listOf, plural } from "#viewer/core/base/index.ts";
+import { type Cluster, isLearner, leadersOf, majorityOf } from "#viewer/core/cluster/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { ReplayStep } from "../election-replay/index.ts";
 import type { Exchange } from "./read-exchange.ts";

@@ -1,11 +1,7 @@
 /** Finds the `write-request` events in the event log, and the bursts that they form. */
-import { type Instant, firstIndexWhere, instant } from "../../../../../viewer/core/base/index.ts";
-import {
-  type EventLog,
-  RECORD,
-  instantOfRecord,
-} from "../../../../../viewer/core/event-log/index.ts";
-import { usualKindOf } from "../../../../../viewer/core/protocol/index.ts";
+import { type Instant, firstIndexWhere, instant } from "#viewer/core/base/index.ts";
+import { type EventLog, RECORD, instantOfRecord } from "#viewer/core/event-log/index.ts";
+import { usualKindOf } from "#viewer/core/protocol/index.ts";
 import { BURST_PAUSE_MS, LONGEST_BURST_MS } from "../../detect/replicated-log/index.ts";
 
 /** No search reads more records than this. A cluster that sends so many is not quiet. */

@@ -1,6 +1,6 @@
 /** A member's value and its clients' requests, as far as the drawn logs bear them out. */
-import type { ClusterNode, SeenRequest } from "../../../../../viewer/core/cluster/index.ts";
-import type { ClientRequest, RaftFacts } from "../../../../../viewer/core/protocol/index.ts";
+import type { ClusterNode, SeenRequest } from "#viewer/core/cluster/index.ts";
+import type { ClientRequest, RaftFacts } from "#viewer/core/protocol/index.ts";
 import { type ReplicatedLogs, termInRuns } from "../../../stream/replicated-log/index.ts";
 import type { DrawnMember } from "./drawn-member.ts";
 import type { SlideSource } from "./slide-source.ts";

@@ -3,9 +3,9 @@
  * leader or a commit may be reported before the majority that made it. That majority is moved on to
  * its next reports. A member whose term or log is unknown counts towards it.
  */
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import { isLeading, isLearner } from "../../../../../viewer/core/cluster/index.ts";
-import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { isLeading, isLearner } from "#viewer/core/cluster/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import { type Evidence, termInRuns } from "../../../stream/replicated-log/index.ts";
 import { type ConsistentCut, earliest, latest } from "./consistent-cut.ts";
 import { type DrawnMember, drawMember } from "./drawn-member.ts";

@@ -2,7 +2,7 @@
  * A step of slow motion names a *consistent cut*: a position in the stream for each member. All that
  * is drawn of a member comes from its position, so its role, log, value and requests fit together.
  */
-import { JUST_MS, instant } from "../../../../../viewer/core/base/index.ts";
+import { JUST_MS, instant } from "#viewer/core/base/index.ts";
 import type { LogMoment, Standing } from "../../../stream/replicated-log/index.ts";
 
 export interface Position extends LogMoment {

@@ -1,11 +1,7 @@
 /** One member at its position: what it had reported by then, and what its messages prove. */
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import { type ClusterNode, isUnreachable } from "../../../../../viewer/core/cluster/index.ts";
-import {
-  type ExporterHabits,
-  LATE_REPORT_MS,
-  habitsOf,
-} from "../../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import { type ClusterNode, isUnreachable } from "#viewer/core/cluster/index.ts";
+import { type ExporterHabits, LATE_REPORT_MS, habitsOf } from "#viewer/core/protocol/index.ts";
 import type { Evidence, MemberLog, Standing } from "../../../stream/replicated-log/index.ts";
 import type { Position } from "./consistent-cut.ts";
 import type { SlideSource } from "./slide-source.ts";

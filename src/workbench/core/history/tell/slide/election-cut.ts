@@ -2,8 +2,8 @@
  * The cut of an election's step. Such a step has its roles from the votes, in causal order and also
  * where no log is reported. So each member is placed where it had its drawn role and term.
  */
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
-import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import { type ReplicatedLogHistory, isOpeningNoOp } from "../../../stream/replicated-log/index.ts";
 import type { ReplayStep } from "../election-replay/index.ts";
 import { type ConsistentCut, type Position, justBefore } from "./consistent-cut.ts";

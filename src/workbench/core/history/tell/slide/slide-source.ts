@@ -1,5 +1,5 @@
 /** What slides are made from. A replay comes back to the same positions, so their logs are kept. */
-import { entryOf } from "../../../../../viewer/core/base/index.ts";
+import { entryOf } from "#viewer/core/base/index.ts";
 import type { Journal } from "../../../stream/journal/index.ts";
 import type {
   LogMoment,

@@ -5,8 +5,8 @@
  * tell that. The cut holds c just before its copy. So c is drawn with the log, the term and the value
  * that it had then, and the clients' table says "committed" because a's commit index covers entry 2.
  */
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
-import { type Cluster, countVoters } from "../../../../../viewer/core/cluster/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { type Cluster, countVoters } from "#viewer/core/cluster/index.ts";
 import {
   type MemberLog,
   type ReplicatedLogs,

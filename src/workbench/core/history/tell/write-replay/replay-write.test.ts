@@ -1,8 +1,8 @@
 /** The steps of a write, on written messages: their order, and who counts towards a majority. */
 import { expect, it } from "vitest";
-import { watchLog } from "../../../../../../tests/support/app/watched-log.ts";
-import { instant } from "../../../../../viewer/core/base/index.ts";
-import type { Message, RaftFacts } from "../../../../../viewer/core/protocol/index.ts";
+import { watchLog } from "#tests/support/app/watched-log.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Message, RaftFacts } from "#viewer/core/protocol/index.ts";
 import { SlideSource } from "../slide/index.ts";
 import { replayWrite } from "./replay-write.ts";
 import type { WonElection } from "./write-elections.ts";

@@ -2,7 +2,7 @@
  * The cut of a write's step. The steps put the reports into Raft's order, so a member is held just
  * before whatever the steps have yet to tell of it: its copy, the commit, or the copy's end.
  */
-import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import type { LogMoment, WriteFacts } from "../../../stream/replicated-log/index.ts";
 import { type ConsistentCut, type Position, earliest, justBefore, latest } from "../slide/index.ts";
 import { wasAlreadyCommitted } from "./write-steps.ts";

@@ -1,5 +1,5 @@
 /** Puts the elections that decide an entry's fate between the steps of its write. */
-import { type Instant, instant } from "../../../../../viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import type { WriteFacts } from "../../../stream/replicated-log/index.ts";
 import { latest } from "../slide/index.ts";
 import { type WriteDraft, copiesOf, initialCopies } from "./write-steps.ts";

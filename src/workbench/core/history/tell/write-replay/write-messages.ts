@@ -1,10 +1,6 @@
 /** The arrows of a write's step. Each is a message that the source reported. */
-import {
-  type EventLog,
-  instantOfRecord,
-  isLostAt,
-} from "../../../../../viewer/core/event-log/index.ts";
-import { isReply } from "../../../../../viewer/core/protocol/index.ts";
+import { type EventLog, instantOfRecord, isLostAt } from "#viewer/core/event-log/index.ts";
+import { isReply } from "#viewer/core/protocol/index.ts";
 import {
   type LogCall,
   type LogMoment,
@@ -13,7 +9,7 @@ import {
   entriesText,
 } from "../../../stream/replicated-log/index.ts";
 import { type ReplayStep, recordsLaterLost } from "../election-replay/index.ts";
-import type { StepMessage } from "../../../../../viewer/core/picture/overlays/index.ts";
+import type { StepMessage } from "#viewer/core/picture/overlays/index.ts";
 import type { WriteDraft } from "./write-steps.ts";
 
 export function messagesOfWrite(

@@ -1,6 +1,6 @@
 /** The slide of a write's step: the members at its cut, and who of them has the entry. */
-import { isLearner } from "../../../../../viewer/core/cluster/index.ts";
-import type { VoteTally } from "../../../../../viewer/core/picture/overlays/index.ts";
+import { isLearner } from "#viewer/core/cluster/index.ts";
+import type { VoteTally } from "#viewer/core/picture/overlays/index.ts";
 import { type WriteFacts, nameKey, termInRuns } from "../../../stream/replicated-log/index.ts";
 import { type ConsistentCut, type Slide, type SlideSource, slideAt } from "../slide/index.ts";
 import type { Told } from "./write-cut.ts";

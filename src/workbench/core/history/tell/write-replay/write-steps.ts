@@ -5,7 +5,7 @@ import type {
   MemberStep,
   WriteFacts,
 } from "../../../stream/replicated-log/index.ts";
-import { LATE_REPORT_MS } from "../../../../../viewer/core/protocol/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
 import type { WriteView } from "../election-replay/index.ts";
 import { latest } from "../slide/index.ts";
 

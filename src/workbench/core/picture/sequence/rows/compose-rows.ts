@@ -2,11 +2,11 @@
  * Composes the sequence view in its row form, where each message or role change has a row and idle
  * time is folded. The result is in CSS pixels, and is drawn on a canvas or as SVG.
  */
-import { type Size, clamp, displayText } from "../../../../../viewer/core/base/index.ts";
+import { type Size, clamp, displayText } from "#viewer/core/base/index.ts";
 import { formatExactOffset } from "../../../history/tell/election-replay/index.ts";
-import { statusOf } from "../../../../../viewer/core/cluster/index.ts";
+import { statusOf } from "#viewer/core/cluster/index.ts";
 import { clockText } from "../../axis/ticks.ts";
-import { looksOf } from "../../../../../viewer/core/picture/theme/index.ts";
+import { looksOf } from "#viewer/core/picture/theme/index.ts";
 import { type SequenceInput, axesOf, composeLanesAndAxis } from "../compose-sequence.ts";
 import { laneStatusAt } from "../sequence-lanes.ts";
 import type { SequenceLane, SequenceScene, LaneSegment } from "../sequence-scene.ts";

@@ -1,10 +1,6 @@
 /** Recognises routine traffic by its rate and rhythm, and knows when the next heartbeat is due. */
-import {
-  isHeartbeat,
-  usualKindOf,
-  readsAsReply,
-} from "../../../../../viewer/core/protocol/index.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
+import { isHeartbeat, usualKindOf, readsAsReply } from "#viewer/core/protocol/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 
 /** A kind of message that comes more often than this per second is routine, like heartbeats. */
 const READABLE_RATE = 30;

@@ -1,9 +1,9 @@
 /** Places the arrows, icons and words of one row, so that no word covers another. */
-import { clamp, displayText } from "../../../../../viewer/core/base/index.ts";
-import type { VoteOutcome } from "../../../../../viewer/core/picture/overlays/index.ts";
-import type { NodeStatus } from "../../../../../viewer/core/cluster/index.ts";
-import type { RequestNote } from "../../../../../viewer/core/event-log/index.ts";
-import { isHeartbeat } from "../../../../../viewer/core/protocol/index.ts";
+import { clamp, displayText } from "#viewer/core/base/index.ts";
+import type { VoteOutcome } from "#viewer/core/picture/overlays/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
+import type { RequestNote } from "#viewer/core/event-log/index.ts";
+import { isHeartbeat } from "#viewer/core/protocol/index.ts";
 import { kindCountText } from "../sequence-text.ts";
 import { PAUSE_MS, type SequenceRow, type RowMessages, lengthText, repliesText } from "./row.ts";
 

@@ -2,13 +2,13 @@
  * Decides which rows of the sequence view are visible: the newest, those at the playhead or the
  * step of slow motion, or those that the viewer has scrolled to.
  */
-import { clamp } from "../../../../../viewer/core/base/index.ts";
+import { clamp } from "#viewer/core/base/index.ts";
 import type { Replay, ReplayStep } from "../../../history/tell/election-replay/index.ts";
 import { type SequenceInput, plotOf } from "../compose-sequence.ts";
 import { type RowsInput, rowSizes } from "./compose-rows.ts";
 import { type SequenceRow, PAUSE_MS, type RowMessages } from "./row.ts";
 import { StreamRows, countRowsBegunBy } from "./stream-rows.ts";
-import type { EventLog } from "../../../../../viewer/core/event-log/index.ts";
+import type { EventLog } from "#viewer/core/event-log/index.ts";
 
 export interface RowsFocus {
   readonly isFollowing: boolean;

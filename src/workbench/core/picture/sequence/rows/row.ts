@@ -2,22 +2,13 @@
  * Defines a row of the sequence view, and its texts. A row holds messages, role changes, a step of
  * a client's request, or a pause that stands for idle time.
  */
-import {
-  countOf,
-  duration,
-  instant,
-  formatDuration,
-} from "../../../../../viewer/core/base/index.ts";
+import { countOf, duration, instant, formatDuration } from "#viewer/core/base/index.ts";
 import type { EventLogHistory } from "../../../history/intake/index.ts";
 import type { ReplayStep } from "../../../history/tell/election-replay/index.ts";
-import type { RoleChange, VoteTally } from "../../../../../viewer/core/picture/overlays/index.ts";
-import type { NodeStatus } from "../../../../../viewer/core/cluster/index.ts";
-import {
-  RECORD,
-  type EventLogEvent,
-  type RequestNote,
-} from "../../../../../viewer/core/event-log/index.ts";
-import { isReplyTo } from "../../../../../viewer/core/protocol/index.ts";
+import type { RoleChange, VoteTally } from "#viewer/core/picture/overlays/index.ts";
+import type { NodeStatus } from "#viewer/core/cluster/index.ts";
+import { RECORD, type EventLogEvent, type RequestNote } from "#viewer/core/event-log/index.ts";
+import { isReplyTo } from "#viewer/core/protocol/index.ts";
 
 /** Idle time that is longer than this gets a row of its own. */
 export const PAUSE_MS = 500;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { createSequenceFixture } from "../../../../../../tests/support/core/sequence-fixture.ts";
-import { instant } from "../../../../../viewer/core/base/index.ts";
+import { createSequenceFixture } from "#tests/support/core/sequence-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { composeRows } from "./compose-rows.ts";
 import { RowWindow, type RowsFocus } from "./row-window.ts";
 

@@ -3,22 +3,22 @@
  * change gets its own row. Only routine traffic, such as heartbeats, shares a row with its repeats,
  * since it would push all else out of view.
  */
-import { firstIndexWhere } from "../../../../../viewer/core/base/index.ts";
-import { type ClusterChange, statusOf } from "../../../../../viewer/core/cluster/index.ts";
+import { firstIndexWhere } from "#viewer/core/base/index.ts";
+import { type ClusterChange, statusOf } from "#viewer/core/cluster/index.ts";
 import {
   isReplyTo,
   usualKindOf,
   requestKindOf,
   followsLeader,
-} from "../../../../../viewer/core/protocol/index.ts";
+} from "#viewer/core/protocol/index.ts";
 import {
   FAILURE_LOOKBACK,
   NO_EDGE,
   isLostAt,
   RECORD,
   type EventLog,
-} from "../../../../../viewer/core/event-log/index.ts";
-import { statusText } from "../../../../../viewer/core/picture/theme/index.ts";
+} from "#viewer/core/event-log/index.ts";
+import { statusText } from "#viewer/core/picture/theme/index.ts";
 import type { EventMatcher } from "../event-matcher.ts";
 import { statusChangeText } from "../lane-words.ts";
 import { PAUSE_MS, type SequenceRow, type RowLink, type RowMessages, areAnswered } from "./row.ts";

@@ -1,5 +1,5 @@
 /** Converts JSON with a list for each column, as from Grafana, ClickHouse or pandas, into rows. */
-import { isObject, parseJson } from "../../../../../../viewer/core/base/index.ts";
+import { isObject, parseJson } from "#viewer/core/base/index.ts";
 import { type JsonContainer, type JsonPart, RANK, jsonOf, plainPart } from "./json-parts.ts";
 
 const COLUMNS_LIMIT = 100;

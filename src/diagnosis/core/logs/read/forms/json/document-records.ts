@@ -2,7 +2,7 @@
  * Turns each record of a JSON document into a line of its own. The line keeps the enclosing keys
  * and the nearby labels, since either may name the record's writer.
  */
-import { parseJson } from "../../../../../../viewer/core/base/index.ts";
+import { parseJson } from "#viewer/core/base/index.ts";
 import { isMessage, isProse, leavesOf } from "../../wrappers/records.ts";
 import { rankOfKey } from "../../wrappers/writer-labels.ts";
 import {

@@ -1,5 +1,5 @@
 /** Decides whether a JSON object or list is a single log record or a *collection* of several. */
-import { parseJson } from "../../../../../../viewer/core/base/index.ts";
+import { parseJson } from "#viewer/core/base/index.ts";
 import { RAFT_WORDS } from "../../search/raft-words.ts";
 import { hasSystemWords, isMessage, isProse, namedValue } from "../../wrappers/records.ts";
 import { timestampAt } from "../../wrappers/timestamps.ts";

@@ -1,5 +1,5 @@
 /** Tokenises a line of JSON, which may begin or end inside a string. */
-import { parseJson } from "../../../../../../viewer/core/base/index.ts";
+import { parseJson } from "#viewer/core/base/index.ts";
 import { CUT_MARK } from "../../search/line-block.ts";
 
 export const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}]|[^\s,:[\]{}"]+/g;

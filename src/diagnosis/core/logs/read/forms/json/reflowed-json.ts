@@ -1,5 +1,5 @@
 /** Repairs JSON lines that `fmt` or a mail program has wrapped at spaces, or run together. */
-import { parseJson } from "../../../../../../viewer/core/base/index.ts";
+import { parseJson } from "#viewer/core/base/index.ts";
 import { type LineForm, RecordPlacer, RECORD_LETTERS } from "../line-form.ts";
 import { marginOf, withoutMargin, withoutPadding } from "../padding.ts";
 

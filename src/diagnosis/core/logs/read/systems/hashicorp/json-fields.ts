@@ -1,5 +1,5 @@
 /** go-hclog's JSON has Go's raw values where its text has their names. This gives the text. */
-import { isObject } from "../../../../../../viewer/core/base/index.ts";
+import { isObject } from "#viewer/core/base/index.ts";
 
 const SUFFRAGES: readonly string[] = ["Voter", "Nonvoter", "Staging"];
 

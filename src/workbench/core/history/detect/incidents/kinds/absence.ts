@@ -1,5 +1,5 @@
 /** A time in which one member was away. `absences.ts` collects them. */
-import { type Instant, compareNames, plural } from "../../../../../../viewer/core/base/index.ts";
+import { type Instant, compareNames, plural } from "#viewer/core/base/index.ts";
 import type { IncidentBase, IncidentKind, NameOfUuid, RankedStep } from "../incident.ts";
 import { namesText } from "../phrases.ts";
 import type { Restart } from "../restarts.ts";

@@ -1,6 +1,6 @@
 /** An election that the source explains, and that was too short to be seen as an outage. */
-import { instant } from "../../../../../../viewer/core/base/index.ts";
-import type { Explanation } from "../../../../../../viewer/core/protocol/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
+import type { Explanation } from "#viewer/core/protocol/index.ts";
 import type { IncidentBase, IncidentKind, RankedStep } from "../incident.ts";
 import { shortWin, winSentence, winTitle } from "../win-text.ts";
 

@@ -1,6 +1,6 @@
 /** Which absences count as going down. */
 import { expect, it } from "vitest";
-import { createClusterFixture } from "../../../../../../../tests/support/core/cluster-fixture.ts";
+import { createClusterFixture } from "#tests/support/core/cluster-fixture.ts";
 
 it.each([
   [190, 0],

@@ -1,5 +1,5 @@
 /** A node that goes down `MIN_FLAPS` times or more, each within `FLAP_MS` of the last. */
-import { type Instant, since } from "../../../../../../viewer/core/base/index.ts";
+import { type Instant, since } from "#viewer/core/base/index.ts";
 import type { IncidentBase, IncidentKind } from "../incident.ts";
 import type { IncidentDetector } from "../incident-detector.ts";
 

@@ -1,5 +1,5 @@
 /** The incident for a time without a connection, in which the cluster could not be observed. */
-import { type ClusterNode, nameOf } from "../../../../../../viewer/core/cluster/index.ts";
+import { type ClusterNode, nameOf } from "#viewer/core/cluster/index.ts";
 import type { IncidentBase, IncidentKind, SentenceContext } from "../incident.ts";
 import { namesText } from "../phrases.ts";
 

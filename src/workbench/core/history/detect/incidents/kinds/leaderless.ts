@@ -1,11 +1,5 @@
 /** The incident for a time without a leader: from the loss of one until an election is won. */
-import {
-  type Instant,
-  countOf,
-  plural,
-  since,
-  formatDuration,
-} from "../../../../../../viewer/core/base/index.ts";
+import { type Instant, countOf, plural, since, formatDuration } from "#viewer/core/base/index.ts";
 import { noLeaderText, noLeaderTextOf } from "../../../../stream/analysis/index.ts";
 import type { Candidacy } from "../election-rounds.ts";
 import { type LeaderlessIncident, createLeaderlessDetector } from "../leaderless-detector.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createClusterFixture } from "../../../../../../../tests/support/core/index.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
 
 it.each([
   ["follower", 0, true],

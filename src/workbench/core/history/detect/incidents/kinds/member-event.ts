@@ -1,11 +1,7 @@
 /** The incident for a member that started, restarted, lost contact, joined or left. */
-import { duration, instant, formatDuration } from "../../../../../../viewer/core/base/index.ts";
-import { type ClusterNode, nameOf } from "../../../../../../viewer/core/cluster/index.ts";
-import {
-  type Explanation,
-  LATE_REPORT_MS,
-  originTraits,
-} from "../../../../../../viewer/core/protocol/index.ts";
+import { duration, instant, formatDuration } from "#viewer/core/base/index.ts";
+import { type ClusterNode, nameOf } from "#viewer/core/cluster/index.ts";
+import { type Explanation, LATE_REPORT_MS, originTraits } from "#viewer/core/protocol/index.ts";
 import type { Incident, IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";
 import type { IncidentDetector } from "../incident-detector.ts";
 

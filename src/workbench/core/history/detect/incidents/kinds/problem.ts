@@ -1,7 +1,7 @@
 /** A problem that the source reports, in its own words: a full disk, a rejected certificate. */
-import { capital, displayText, instant } from "../../../../../../viewer/core/base/index.ts";
+import { capital, displayText, instant } from "#viewer/core/base/index.ts";
 import { stopsWrites, worstFirst } from "../../../../stream/analysis/index.ts";
-import type { ReportedProblem } from "../../../../../../viewer/core/protocol/index.ts";
+import type { ReportedProblem } from "#viewer/core/protocol/index.ts";
 import type { Incident, IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";
 import { namesText } from "../phrases.ts";
 

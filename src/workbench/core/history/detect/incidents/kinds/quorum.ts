@@ -3,7 +3,7 @@ import {
   type ClusterChange,
   type CountsAssessment,
   withIndirectVotes,
-} from "../../../../../../viewer/core/cluster/index.ts";
+} from "#viewer/core/cluster/index.ts";
 import {
   type AlarmText,
   type IncidentBase,

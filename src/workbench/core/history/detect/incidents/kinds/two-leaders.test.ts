@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { createTimelineFixture } from "../../../../../../../tests/support/core/timeline-fixture.ts";
-import { read } from "../../../../../../../tests/support/core/composed-fixture.ts";
-import { instant } from "../../../../../../viewer/core/base/index.ts";
+import { createTimelineFixture } from "#tests/support/core/timeline-fixture.ts";
+import { read } from "#tests/support/core/composed-fixture.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { episodeSentence, episodeTitle } from "../../../tell/cards/index.ts";
-import { createClusterFixture } from "../../../../../../../tests/support/core/index.ts";
-import { toldWin } from "../../../../../../../tests/support/core/wins.ts";
+import { createClusterFixture } from "#tests/support/core/index.ts";
+import { toldWin } from "#tests/support/core/wins.ts";
 
 type RoleReport = readonly [at: number, uuid: string, state: string, term: number];
 
