@@ -83,10 +83,12 @@ function keepKnown(cluster: Cluster, shows: readonly Part[]): Cluster {
 
 /** The class is told that a cell has the term in which its entry was made, whatever pfsd calls a copy. */
 function withOneTermEach(write: WriteView): WriteView {
-  const members = [...write.logs.members].map(
-    ([uuid, { labels: _, ...log }]) => [uuid, log] as const,
-  );
-  return { ...write, logs: { ...write.logs, members: new Map(members) } };
+  const members = new Map(write.logs.members);
+  for (const [uuid, log] of members) {
+    const { labels: _, ...plain } = log;
+    members.set(uuid, plain);
+  }
+  return { ...write, logs: { ...write.logs, members } };
 }
 
 /** The last heartbeat that each follower had got by the step. */

@@ -119,8 +119,9 @@ function ifShown(
 export function drawnPartition(state: AppState): Partition | undefined {
   const { session, cluster, slowMotion } = state;
   const partition = partitionInView(state);
-  if (session === undefined || slowMotion !== undefined || !canBePartitioned(cluster))
+  if (session === undefined || slowMotion !== undefined || !canBePartitioned(cluster)) {
     return partition;
+  }
   return cacheOf(session).last?.drawn;
 }
 

@@ -166,8 +166,9 @@ export function withFreshElection(
   if (!isNewest) return withElection(election, trouble, "later");
 
   const whole = withElection(election, trouble, "first");
-  if (!trouble.claims?.partition || !partition?.working || !isLong(whole.lead, whole.rest))
+  if (!trouble.claims?.partition || !partition?.working || !isLong(whole.lead, whole.rest)) {
     return whole;
+  }
 
   // There is no room to name the sides, and the picture and the card show them anyway.
   const rest = text.onlyCommitter(shortLabel(situation.cluster, partition.working.uuid));

@@ -86,8 +86,9 @@ export const createClusterSlice: Slice<ObservedState & ObservedActions> = (set, 
   publishObservation: (observation) => set(observation),
   publishCounts: (counts) => set({ counts }),
   publishDrawn(drawn, drawnPartition) {
-    if (drawn !== get().drawn || drawnPartition !== get().drawnPartition)
+    if (drawn !== get().drawn || drawnPartition !== get().drawnPartition) {
       set({ drawn, drawnPartition });
+    }
   },
   setStaleness({ greyed, isLastKnown }) {
     if (greyed !== get().greyed || isLastKnown !== get().isLastKnown) set({ greyed, isLastKnown });

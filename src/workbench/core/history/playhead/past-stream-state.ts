@@ -42,8 +42,9 @@ export class PastStreamState<Status extends ConnectionStatus> {
   /** The oldest instant with a node to show. Just after connecting, the cluster is still empty. */
   get firstNodeAt(): Instant {
     const [segment] = this.#journal.segments;
-    if (segment === undefined || this.#journal.streamState.cluster.nodes.size === 0)
+    if (segment === undefined || this.#journal.streamState.cluster.nodes.size === 0) {
       return this.from;
+    }
     if (this.#firstNode?.segment !== segment) {
       this.#firstNode = { segment, at: findFirstNode(segment) };
     }

@@ -72,8 +72,9 @@ export class UnderstoodWords {
 
   #isUnderstood(chunk: string, mayBeNumber: boolean): boolean {
     const request = chunk.replace(/-reply$/, "");
-    if (this.#isMember(chunk) || this.#isMember(request) || chunk === this.#nameChunks[0])
+    if (this.#isMember(chunk) || this.#isMember(request) || chunk === this.#nameChunks[0]) {
       return true;
+    }
     if (SMALL_NUMBER.test(request)) return mayBeNumber;
 
     const words = request.match(WORD);

@@ -72,8 +72,9 @@ export class ElectionTimers implements ShownTimers {
   /** Takes in a message that the stream state has applied. */
   add(message: Message, at: Instant, streamState: Pick<StreamState, "known" | "pace">): void {
     const { known } = streamState;
-    if (message.type !== "event")
+    if (message.type !== "event") {
       this.#needsLeader = streamState.pace.comesFromLeader(known.origin);
+    }
     if (message.type === "event") {
       return this.#addEvent(message, at, known, streamState.pace.isRegular);
     }

@@ -48,8 +48,9 @@ export class TimerRestarts {
 
     const requestKind = requestKindOf(kind);
     const request = this.#requests.get(`${requestKind} ${target} ${source}`);
-    if (request === undefined || !hasRestarted(requestKind, request.event, event, known))
+    if (request === undefined || !hasRestarted(requestKind, request.event, event, known)) {
       return undefined;
+    }
     return { at: request.at, caller: target, isVote: requestKind === "request-vote" };
   }
 }

@@ -105,8 +105,9 @@ export class PartitionDetector extends Findings<"unreachable"> implements Detect
   }
 
   onSent({ source }: EventMessage, at: Instant): void {
-    if (this.#streamState.known.origin?.witnesses?.own.includes(source))
+    if (this.#streamState.known.origin?.witnesses?.own.includes(source)) {
       this.#ranAt.set(source, at);
+    }
   }
 
   scan({ cluster: { origin, nodes, counts }, at }: Moment): void {
