@@ -26,9 +26,9 @@ it.each([
   [
     "three-crashes",
     undefined,
-    /^node-5 has led.* no member as down.* Earlier: 1\. node-1, then the leader/,
+    /^node-5 is listed as leader.* no member as down.* Earlier: 1\. node-1, then the leader/,
   ],
-  ["three-crashes", undefined, /unreachable from node-2 from 12:09:29 to 12:09:33\. /],
+  ["three-crashes", undefined, /unreachable from node-2 from 12:09:29 or earlier to 12:09:33\. /],
   ["pfsd-snapshot", undefined, /Leaders: host-1, term 1: .* host-2, term 3: .* last message$/],
   ["pfsd-five-host-1", "13:44:35", /The connection was lost after the last message/],
   ["pfsd-five-host-2", "13:44:40", /^host-4 leads, but host-1 is down.* pgrep -a pfsd/],

@@ -1,6 +1,7 @@
+/** Copies a text to the clipboard. */
 import { moveFocus } from "#viewer/app/input/focus.ts";
 
-/** Copies a text to the clipboard; false if the browser refuses. */
+/** Returns false if the browser refuses. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

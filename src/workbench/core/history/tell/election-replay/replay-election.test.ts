@@ -31,7 +31,7 @@ function replayOf(
   others: Record<string, string>,
   messages: readonly Message[],
   winner?: string,
-  splits: Election["partitions"] = [],
+  partitions: Election["partitions"] = [],
 ): ElectionReplay | undefined {
   const { inbox, eventLog, send } = watchLog();
   const members = Object.entries({ a: "leader", ...others });
@@ -46,7 +46,7 @@ function replayOf(
     until: eventLog.next,
   }).elections;
 
-  const span = { ...election!, splits, after: 0, from: instant(2_000), to, winner };
+  const span = { ...election!, partitions, after: 0, from: instant(2_000), to, winner };
   return replayElection(eventLog, inbox.journal.streamState.cluster, span, String);
 }
 
