@@ -259,11 +259,12 @@ test("names lose what all of them share, and the pointer tells them in full", as
   });
 });
 
-test("a split between neighbours moves nobody", async ({ page, raftglass, exporter }) => {
+test("a split between neighbours moves nobody", async ({ page, clock, raftglass, exporter }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await raftglass.show(exporter.address);
   await raftglass.idle();
   const before = await raftglass.places(UUIDS);
+  await clock.stop();
   const beat = (from: number, to: number) => event(node(from).uuid, node(to).uuid, "heartbeat");
   for (let round = 0; round < 6; round++) {
     exporter.send(later(1_000), beat(1, 5), beat(2, 3), beat(2, 4));
@@ -272,12 +273,17 @@ test("a split between neighbours moves nobody", async ({ page, raftglass, export
   await expect(raftglass.summary).toContainText(
     "The cluster has split: node-1 and node-5 get no messages from the others.",
   );
-  await raftglass.idle();
+
+  // With reduced motion, a member would be in its new place by the next frame.
+  const frames = await raftglass.frames();
+  exporter.send(later(1_000), beat(1, 5), beat(2, 3), beat(2, 4));
+  await expect.poll(() => raftglass.frames()).toBeGreaterThan(frames);
   expect(await raftglass.places(UUIDS)).toEqual(before);
 });
 
 test("the sides of a split that no line can part move apart, and come back", async ({
   page,
+  clock,
   raftglass,
   exporter,
 }) => {
@@ -285,6 +291,7 @@ test("the sides of a split that no line can part move apart, and come back", asy
   await raftglass.show(exporter.address);
   await raftglass.idle();
   const before = await raftglass.places(UUIDS);
+  await clock.stop();
   const beat = (from: number, to: number) => event(node(from).uuid, node(to).uuid, "heartbeat");
   for (let round = 0; round < 6; round++) {
     exporter.send(later(1_000), beat(1, 3), beat(2, 4), beat(2, 5));
@@ -373,6 +380,7 @@ test("a real cluster's legend forgets a mark a minute after it was last drawn", 
 
 test("in a full legend, marks that are over give way to one that is drawn", async ({
   page,
+  clock,
   raftglass,
   exporter,
 }) => {
@@ -382,6 +390,7 @@ test("in a full legend, marks that are over give way to one that is drawn", asyn
   await page.emulateMedia({ reducedMotion: "reduce" });
   await raftglass.show(exporter.address);
   await raftglass.complete();
+  await clock.stop();
 
   const election = [
     "request-vote",

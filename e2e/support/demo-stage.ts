@@ -113,8 +113,13 @@ export async function playStaleReadAndLoss(stage: DemoStage): Promise<void> {
   await stage.expectValue(old.value, 5);
   const lost = await stage.write("no answer", "More", "Split and write");
   const successor = new RegExp(`(?!${lost.member})\\b(\\w+-\\d) (?:leads|can commit)`);
-  await expect(stage.raftglass.health).toContainText(successor, ELECTION);
-  await stage.press("More", successor.exec(await stage.raftglass.health.innerText())?.[1]);
+  // The header may change again between two looks, so the name comes from the look that finds it.
+  let name: string | undefined;
+  const findName = async () =>
+    (name = successor.exec(await stage.raftglass.health.innerText())?.[1]);
+  await expect.poll(findName, ELECTION).toBeDefined();
+  await stage.press("More", name);
+  await expect(stage.buttons.getByRole("button", { name: "Deselect" })).toBeVisible();
   const newer = await stage.write("saved");
   await stage.press("Deselect");
 
