@@ -1,9 +1,10 @@
 /** Finds a partition that has just healed. Its card ends a moment later, on longer evidence. */
-import { type Instant, memoizeWeak } from "#viewer/core/base/index.ts";
+import type { Instant } from "#viewer/core/base/index.ts";
 import { LATE_REPORT_MS, type ReportedProblem } from "#viewer/core/protocol/index.ts";
+import { observedProblemOf } from "#workbench/core/history/intake/index.ts";
 import { countSidesApart } from "#workbench/core/stream/partitions/index.ts";
 import type { AppState } from "./app-store.ts";
-import { allProblems, ongoingProblems } from "./problems.ts";
+import { allProblems, ongoingProblems, sessionSetup } from "./problems.ts";
 import { flownUntil, partitionInView } from "./partition-in-view.ts";
 
 /** A cut has "just" healed for this long. */
@@ -23,14 +24,24 @@ export function findHealedCut(state: AppState, now: Instant): ReportedProblem | 
   return countSidesApart(session.fullEventLog, cluster, cut.sides, time) === 1 ? cut : undefined;
 }
 
-/** The problems that are ongoing at `now`, without a partition that messages already cross. */
+/**
+ * The problems that are ongoing at `now`, without a partition that messages already cross. That has
+ * stood for its members' silence, so any that have yet to answer the leader are named instead.
+ */
 export function lastingProblems(state: AppState, now: Instant): readonly ReportedProblem[] {
+  const { session } = state;
   const ongoing = ongoingProblems(state, now);
   const healed = ongoing.some(({ sides }) => sides) ? findHealedCut(state, now) : undefined;
-  return healed ? without(ongoing, healed) : ongoing;
-}
+  if (healed === undefined || session === undefined) return ongoing;
 
-/** A list has one newest partition, so the list alone is the key. */
-const without = memoizeWeak((problems: readonly ReportedProblem[], healed: ReportedProblem) =>
-  problems.filter((problem) => problem !== healed),
-);
+  const silent = (session.findings?.detectors.replication.findings ?? [])
+    .filter(
+      ({ kind, from, until = Infinity }) => kind === "unreachable" && from <= now && now < until,
+    )
+    .filter(({ members }) => members.every((uuid) => healed.members.includes(uuid)));
+
+  return [
+    ...ongoing.filter((problem) => problem !== healed),
+    ...silent.map((finding) => observedProblemOf(finding, sessionSetup(session))),
+  ];
+}
