@@ -115,9 +115,10 @@ export async function playStaleReadAndLoss(stage: DemoStage): Promise<void> {
   const successor = new RegExp(`(?!${lost.member})\\b(\\w+-\\d) (?:leads|can commit)`);
   // The header may change again between two looks, so the name comes from the look that finds it.
   let name: string | undefined;
-  const findName = async () =>
-    (name = successor.exec(await stage.raftglass.health.innerText())?.[1]);
-  await expect.poll(findName, ELECTION).toBeDefined();
+  await expect(async () => {
+    name = successor.exec(await stage.raftglass.health.innerText())?.[1];
+    expect(name).toBeDefined();
+  }).toPass(ELECTION);
   await stage.press("More", name);
   await expect(stage.buttons.getByRole("button", { name: "Deselect" })).toBeVisible();
   const newer = await stage.write("saved");
