@@ -5,6 +5,7 @@ export type {
   CatchUp,
   Check,
   Evidence,
+  FirstSeen,
   MemberReturn,
   OldLeader,
   LogBar,

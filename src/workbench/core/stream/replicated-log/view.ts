@@ -90,6 +90,15 @@ export interface MemberStep extends MemberMoment {
   readonly proof?: MemberStep;
 }
 
+/** When a member's log first showed these of an entry, be it by a report or by a reply. */
+export interface FirstSeen {
+  readonly stored?: LogMoment;
+  readonly committed?: LogMoment;
+  readonly overwritten?: LogMoment;
+  /** In this time it only seemed to have a copy: it accepted the entry, and then said that it lacks it. */
+  readonly withdrawn?: { readonly from: LogMoment; readonly to: LogMoment };
+}
+
 /**
  * What was seen of one entry on its way through the cluster. Each list is in the order of the
  * messages, and has each member at most once.
@@ -125,11 +134,7 @@ export interface WriteFacts extends EntryId {
   /** When each of the other members learnt that the entry was committed. */
   readonly learnt: readonly MemberStep[];
   readonly applied: readonly MemberMoment[];
-  /** When each member's log first showed these, be it by a report or by a reply. */
-  readonly firstSeen: ReadonlyMap<
-    string,
-    Readonly<Partial<Record<"stored" | "committed" | "overwritten", LogMoment>>>
-  >;
+  readonly firstSeen: ReadonlyMap<string, FirstSeen>;
   /** Set if the write was lost, because `member` committed the conflicting entry `to`. */
   readonly lost: (MemberMoment & { readonly to: EntryId }) | undefined;
   /** The first member to refuse the entry's leader because of a newer term. */

@@ -3,6 +3,7 @@ import { entryOf } from "#viewer/core/base/index.ts";
 import type { CallFact, ReplicationFact, ReplyFact } from "../../../stream/journal/index.ts";
 import {
   type EntryId,
+  type FirstSeen,
   type LogCall,
   type MemberMoment,
   type MemberStep,
@@ -25,8 +26,6 @@ type Single =
   | "lost"
   | "refused";
 
-type Change = "stored" | "committed" | "overwritten";
-
 export class WriteWatch {
   readonly #entry: EntryId;
   readonly #logs: RebuiltLogs;
@@ -38,7 +37,7 @@ export class WriteWatch {
   readonly #overwritten = new Map<string, WriteFacts["overwritten"][number]>();
   /** The term that each member was in when its copy was removed. */
   readonly #overwrittenIn = new Map<string, number>();
-  readonly #firstSeen = new Map<string, Partial<Record<Change, MemberMoment>>>();
+  readonly #firstSeen = new Map<string, FirstSeen>();
   readonly #calls = new WeakMap<CallFact, LogCall>();
   readonly #requests = new WriteRequests();
   /** When the leader of each later term was first seen, by term. */
@@ -131,7 +130,8 @@ export class WriteWatch {
     if (Math.max(member.withdrewTo ?? Infinity, member.lastIndex ?? 0) < this.#entry.index) {
       this.#stored.delete(moment.member);
       this.#learnt.delete(moment.member);
-      this.#firstSeen.delete(moment.member);
+      const { stored } = this.#firstSeen.get(moment.member) ?? {};
+      if (stored) this.#firstSeen.set(moment.member, { withdrawn: { from: stored, to: moment } });
     }
 
     this.#noteCopy(member, moment);
@@ -324,9 +324,13 @@ export class WriteWatch {
     const { member } = moment;
     if (!this.#stored.has(member)) return;
 
-    const first = entryOf(this.#firstSeen, member, () => ({ stored: moment }));
-    if (this.#seen.committed && commitIndex >= this.#entry.index) first.committed ??= moment;
-    if (this.#overwritten.has(member)) first.overwritten ??= moment;
+    const isCommitted = this.#seen.committed !== undefined && commitIndex >= this.#entry.index;
+    this.#firstSeen.set(member, {
+      stored: moment,
+      ...(isCommitted && { committed: moment }),
+      ...(this.#overwritten.has(member) && { overwritten: moment }),
+      ...this.#firstSeen.get(member),
+    });
   }
 
   #isInLogOf(term: number): boolean {

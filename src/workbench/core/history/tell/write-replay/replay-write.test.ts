@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { watchLog } from "#tests/support/app/watched-log.ts";
 import { instant } from "#viewer/core/base/index.ts";
-import type { Message, RaftFacts } from "#viewer/core/protocol/index.ts";
+import type { Message, Origin, RaftFacts } from "#viewer/core/protocol/index.ts";
 import { SlideSource } from "../slide/index.ts";
 import { replayWrite } from "./replay-write.ts";
 import type { WonElection } from "./write-elections.ts";
@@ -13,7 +13,7 @@ const FOUR = { ...THREE, d: "follower" };
 const WITH_LEARNER = { ...THREE, l: "follower|learner" };
 
 /** a leads the others, appends entry 2, and sends it to all. Those in `accepting` reply in turn. */
-function write(others: Record<string, string>, accepting: readonly string[]) {
+function write(others: Record<string, string>, accepting: readonly string[], origin?: Origin) {
   const { inbox, eventLog, send, history } = watchLog();
   const elections: WonElection[] = [];
   let at = 0;
@@ -33,7 +33,8 @@ function write(others: Record<string, string>, accepting: readonly string[]) {
   };
 
   const members = Object.entries({ a: "leader", ...others });
-  next({ type: "state", nodes: members.map(([uuid, state]) => ({ uuid, state, raft: BEFORE })) });
+  const nodes = members.map(([uuid, state]) => ({ uuid, state, raft: BEFORE }));
+  next({ type: "state", nodes, ...(origin && { origin }) });
   report("a", "leader", {});
   const payload = { term: 1, prevLogIndex: 1, prevLogTerm: 1, entryCount: 1, leaderCommit: 1 };
   for (const target of Object.keys(others)) {
@@ -160,4 +161,13 @@ it("dates a loss that one state reveals as a bound, and shows that state whole",
 
 it("has no replay of an entry that was never seen", () => {
   expect(write(THREE, []).replay(9)).toBeUndefined();
+});
+
+it("never draws the copy of a member of pfsd that accepts an entry, and then lacks it", () => {
+  const { next, step } = write(FOUR, ["b", "c"], { kind: "pfsd" });
+  const payload = { term: 1, success: false, lastLogIndex: 1 };
+  next({ type: "event", source: "b", target: "a", details: "append-entries-reply", payload });
+
+  expect(step("stored")?.write?.holders).toEqual(["a", "c"]);
+  expect(step("stored")?.write?.logs.members.get("b")?.lastIndex).toBe(1);
 });

@@ -37,7 +37,7 @@ export function beforeRefusal(cut: ConsistentCut, { leader, refused }: WriteFact
 
 function positionOf(member: string, facts: WriteFacts, told: Told, moment: LogMoment): Position {
   const { index } = facts;
-  const { stored, committed, overwritten } = facts.firstSeen.get(member) ?? {};
+  const { stored, committed, overwritten, withdrawn } = facts.firstSeen.get(member) ?? {};
   const heldBefore = (next: LogMoment | undefined): LogMoment =>
     earliest(moment, next && justBefore(next));
 
@@ -47,6 +47,7 @@ function positionOf(member: string, facts: WriteFacts, told: Told, moment: LogMo
   }
 
   if (told.formerHolders.has(member)) return moment;
+  if (withdrawn && moment.order < withdrawn.to.order) return heldBefore(withdrawn.from);
   if (!told.holders.has(member)) return heldBefore(stored);
   if (facts.committed === undefined) return heldBefore(overwritten);
 
