@@ -28,6 +28,17 @@ describe("the status of logs", () => {
     expect(out).toMatch(/^This member crashed.*\n {2}stdin:1 .*\nNext: .* dmesg -T\n.*not known/s);
   });
 
+  it("gives the step that its command belongs to, for a peer known only by address", async () => {
+    const lines = [
+      "10:00:00.000Z [DEBUG] storage.raft: failed to contact: server-id=0c1d2e3f time=9.5s",
+      '10:00:02.000Z [ERROR] storage.raft: failed to heartbeat to: peer=store-2.rack-seventeen:8201 error="dial tcp 192.0.2.2:8201: connect: no route to host"',
+    ].map((line) => `2026-03-09T${line}\n`);
+    const { out } = await piped(lines.join(""));
+    expect(out).toMatch(
+      /^Next: From this member, try the peer port[^]* nc -vz .*192\.0\.2\.2 8201$/m,
+    );
+  });
+
   it("can't tell, and blames no warning, before the first election is due", async () => {
     const lines = [
       '[INFO]  nomad.raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:s1 Address:192.0.2.1:4647}]"',

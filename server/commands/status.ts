@@ -8,7 +8,7 @@ import {
   withoutFoldersOf,
 } from "#diagnosis/core/answer/index.ts";
 import { capital, countOf, displayText, listOf } from "#viewer/core/base/index.ts";
-import { addLogText } from "#workbench/core/problems/index.ts";
+import { withoutAddLog } from "#workbench/core/problems/index.ts";
 import type { Evidence, NextStep, Problem } from "#viewer/core/protocol/index.ts";
 import { withoutQuotes } from "#workbench/core/stream/sharing/index.ts";
 import {
@@ -216,8 +216,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   }
 
   const rest = ongoing.filter((each) => each !== first);
-  const addLog = addLogText(first.members.filter((name) => unlogged.includes(name)));
-  const next = { ...first.next, check: first.next.check.replace(addLog, "") };
+  const next = { ...first.next, check: withoutAddLog(first.next.check) };
   const evidence = first.evidence[0] ?? rest.find((each) => !isCause(each))?.evidence[0];
   const common = { verdict, evidence, next };
 

@@ -5,7 +5,7 @@ export { withQuotaEffects } from "./kinds/quota.ts";
 export { KINDS, type ProblemKind } from "./kinds.ts";
 export { inAnswerOrder, problemOf } from "./problems.ts";
 export { type StreamFinding, type StreamKind, streamProblemOf } from "./stream-kinds.ts";
-export { type ProblemFinding, THIS_MEMBER, addLogText } from "./word-problem.ts";
+export { type ProblemFinding, THIS_MEMBER, withoutAddLog } from "./word-problem.ts";
 export { separatesMore } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
 export { type Basis, type When, UNWATCHED, changeBetween, changeBy } from "./when.ts";

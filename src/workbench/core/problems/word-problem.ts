@@ -15,9 +15,14 @@ export interface ProblemFinding extends Occurrence {
 /** The name for the member that wrote a log, if its lines don't say who that was. */
 export const THIS_MEMBER = "this member";
 
-export function addLogText(names: readonly string[]): string {
+function addLogText(names: readonly string[]): string {
   if (names.length > 1) return `Add the logs of ${listOf(names)}, if you can get them. `;
   return `Add the log of ${listOf(names)}, if you can get it. `;
+}
+
+/** The part of a next step that its command belongs to. */
+export function withoutAddLog(check: string): string {
+  return check.replace(/^Add the logs? of .+?, if you can get (?:it|them)\. /, "");
 }
 
 export function wordProblem(
