@@ -49,7 +49,7 @@ function MountedTimeline(
   props: SessionTimelineProps & MountedTimelineProps & { format: FormatInstant },
 ) {
   const { format, isFolded } = props;
-  const { host, plots, stage, description, grips } = useTimelineStage(props);
+  const { host, plots, stage, description, grips, chosen } = useTimelineStage(props);
   const hasPlots = useAppStore((state) => state.showsPlots) && !isFolded;
   const timeRange = useAppStore((state) => state.timeRange);
   const isSharing = useAppStore((state) => state.isSharing);
@@ -64,7 +64,7 @@ function MountedTimeline(
         fallback={isFolded ? "" : hint}
         tools={stage !== undefined && !isFolded && <ZoomButtons stage={stage} />}
       >
-        {stage !== undefined && !isSharing && <TimeRangeTools stage={stage} />}
+        {stage !== undefined && !isSharing && <TimeRangeTools stage={stage} chosen={chosen} />}
         <LoadingProgress />
       </ReadingLine>
       <div className="timeline">

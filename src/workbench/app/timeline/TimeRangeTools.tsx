@@ -7,18 +7,20 @@ import { TIMELINE_KEYS } from "../keys/keys.ts";
 import { timelineText } from "./time.text.ts";
 import { passFocusOn } from "../ui/pass-focus-on.ts";
 import { Button, IconButton } from "../ui/controls/index.ts";
+import { useAppStore } from "../ui/page/index.ts";
+import type { ChosenMarker } from "./use-timeline-stage.ts";
 import type { Instant } from "#viewer/core/base/index.ts";
 
-export function TimeRangeTools({ stage }: { stage: TimelineStage }) {
-  const { markers, chosen, isNaming } = stage.state;
-  const marker = markers.find(({ at }) => at === chosen);
-  if (marker === undefined) return <TimeRangeButtons stage={stage} />;
+export function TimeRangeTools(props: { stage: TimelineStage; chosen: ChosenMarker | undefined }) {
+  const { stage, chosen } = props;
+  const marker = useAppStore((state) => state.markers.find(({ at }) => at === chosen?.at));
+  if (chosen === undefined || marker === undefined) return <TimeRangeButtons stage={stage} />;
 
   return (
     <MarkerName
       key={marker.at}
       name={marker.name}
-      isNew={isNaming}
+      isNew={chosen.isNew}
       onRename={(name) => stage.rename(name)}
       onSettle={() => stage.run({ type: "settle" })}
     />
@@ -26,8 +28,8 @@ export function TimeRangeTools({ stage }: { stage: TimelineStage }) {
 }
 
 export function TimeRangeButtons({ stage }: { stage: TimelineStage }) {
-  const { timeRange } = stage.state;
-  if (timeRange === undefined || timeRange.end <= timeRange.begin) return null;
+  const timeRange = useAppStore((state) => state.timeRange);
+  if (timeRange === undefined || timeRange.to <= timeRange.from) return null;
 
   return (
     <div className="line" role="group" aria-label={timelineText.selection}>

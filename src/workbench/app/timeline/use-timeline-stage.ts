@@ -1,5 +1,5 @@
 /** Mounts the timeline in its element, and keeps it up to date with the store. */
-import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "#viewer/core/base/index.ts";
 import {
   type TimeRangeInView,
@@ -26,6 +26,12 @@ export interface MountedTimelineProps {
   readonly onStage?: (stage: TimelineStage | undefined) => void;
 }
 
+/** The marker whose name can be edited. A new one's name gets the focus. */
+export interface ChosenMarker {
+  readonly at: number;
+  readonly isNew: boolean;
+}
+
 export function useTimelineStage({ session, source, onStage }: MountedTimelineProps) {
   const { store } = usePage();
   const actions = useActions();
@@ -36,7 +42,7 @@ export function useTimelineStage({ session, source, onStage }: MountedTimelinePr
   /** Describes the instant in view; undefined while live. */
   const [description, setDescription] = useState<string | undefined>(undefined);
   const [grips, setGrips] = useState<TimeRangeInView | undefined>(undefined);
-  const [, render] = useReducer((count: number) => count + 1, 0);
+  const [chosen, setChosen] = useState<ChosenMarker | undefined>(undefined);
   const props = useTimelineProps(session, source);
   const latest = useRef(props);
   useLayoutEffect(() => {
@@ -50,7 +56,7 @@ export function useTimelineStage({ session, source, onStage }: MountedTimelinePr
       goLive: () => actions.goLive(),
       setLoop: (range) => setLoop(actions, range),
       openProblem: ({ from }) => actions.openIncident(instant(from)),
-      onChange: render,
+      onChange: () => setChosen(chosenIn(mounted)),
       onHint: (text) => store.getState().setHint("timeline", text),
       onDescribe: setDescription,
       onDraw: (drawn) => {
@@ -60,6 +66,7 @@ export function useTimelineStage({ session, source, onStage }: MountedTimelinePr
     });
 
     setStage(mounted);
+    setChosen(chosenIn(mounted));
     onStage?.(mounted);
 
     return () => {
@@ -72,7 +79,11 @@ export function useTimelineStage({ session, source, onStage }: MountedTimelinePr
 
   useEffect(() => stage?.update(props), [stage, props]);
   useFollow(stage);
-  return { host, plots, stage, description, grips };
+  return { host, plots, stage, description, grips, chosen };
+}
+
+function chosenIn({ state }: TimelineStage): ChosenMarker | undefined {
+  return state.chosen === undefined ? undefined : { at: state.chosen, isNew: state.isNaming };
 }
 
 function isSame(a: TimeRangeInView | undefined, b: TimeRangeInView | undefined): boolean {

@@ -1,9 +1,15 @@
 /** The table of nodes. It gives what the graph shows in a form that screen readers can read. */
-import { type CSSProperties, useMemo, useRef, useState } from "react";
+import { type CSSProperties, useCallback, useMemo, useRef, useState } from "react";
 import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { Button, Icon, SearchField } from "../../ui/controls/index.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";
-import { formatColumnAge, useRowWindow, useSampled, useAppStore } from "../../ui/page/index.ts";
+import {
+  formatColumnAge,
+  useEventLogValue,
+  useRowWindow,
+  useSampled,
+  useAppStore,
+} from "../../ui/page/index.ts";
 import { NodeRowView } from "./NodeRowView.tsx";
 import { COLUMN_NAMES, NODE_COLUMNS, type NodeColumn, cellClass, gridOf } from "./node-columns.tsx";
 import { type NodeOrder, nodeCountText, nextOrder, sortedLines } from "./node-order.ts";
@@ -50,15 +56,14 @@ export function NodesTab() {
 function useNodeRows(now: Instant): readonly NodeRow[] {
   const cluster = useAppStore((state) => state.tableCluster);
   const eventLog = useAppStore((state) => state.session?.eventLog);
-  const version = useAppStore((state) => state.version);
   const nodes = useMemo(() => nodesByName(cluster), [cluster]);
 
-  // The event log is mutated in place, so pair it with its version to make `useMemo` see changes.
-  const seen = useMemo(() => ({ eventLog, version }), [eventLog, version]);
-  return useMemo(() => {
-    const rates = seen.eventLog && nodeRates(seen.eventLog, now);
-    return nodeRows(cluster, nodes, seen.eventLog, rates);
-  }, [nodes, cluster, seen, now]);
+  return useEventLogValue(
+    useCallback(
+      () => nodeRows(cluster, nodes, eventLog, eventLog && nodeRates(eventLog, now)),
+      [cluster, nodes, eventLog, now],
+    ),
+  );
 }
 
 function Search(props: { count: number; text: string; onText: (text: string) => void }) {
