@@ -153,6 +153,8 @@ test("5,000 frames of garbage: counted, kept in bounds, and the stream goes on",
   raftglass,
   exporter,
 }) => {
+  // A slow machine takes in only a few frames for each picture that it draws of the garbled names.
+  test.slow();
   await raftglass.show(exporter.address);
   await raftglass.tab(pageText.panels.titles.protocol);
   exporter.send(...garbage(5_000));
@@ -165,7 +167,7 @@ test("5,000 frames of garbage: counted, kept in bounds, and the stream goes on",
   await expect(refusals).toHaveCount(50);
   exporter.send(state(...FIVE), nodechange("update", node(4, "leader")));
   const frames = fact(page, /^frames$/);
-  await expect(frames).toHaveText("5,003");
+  await expect(frames).toHaveText("5,003", { timeout: 240_000 });
 
   // The page answers, and the picture shows what is true now.
   await raftglass.tab(pageText.panels.titles.nodes);

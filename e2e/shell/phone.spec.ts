@@ -81,15 +81,18 @@ async function expectLiveAndSlow(raftglass: Raftglass): Promise<void> {
 
 test("a real cluster", async ({ page, clock, raftglass, exporter }) => {
   const [, ...lines] = readFileSync(PFSD, "utf8").trim().split("\n");
-  exporter.greeting = lines.flatMap((line) => {
+  const frames = lines.flatMap((line) => {
     const [delay, kind, wire] = JSON.parse(line) as [number, string, string];
     return kind === "f" ? [later(delay), wire] : [];
   });
 
+  exporter.greeting = [];
   await raftglass.open(exporter.address);
-  await expect(raftglass.summary).toContainText("entry 14");
-  // Nothing more is sent, so on a slow machine the connection would soon count as broken.
+  await expect.poll(() => exporter.viewers).toBe(1);
+  // On a running clock, a slow machine falls behind the frames' timestamps.
   await clock.stop();
+  exporter.send(...frames, later(1_000));
+  await expect(raftglass.summary).toContainText("entry 14");
   await expectLiveAndSlow(raftglass);
 
   await chooseView(page, "Log");
