@@ -4,6 +4,9 @@ import { changeSource, playhead } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 import { startText } from "#workbench/app/start/start.text.ts";
+import { hashOfRun } from "#workbench/app/browser/page-address.ts";
+import { briskCluster } from "#classroom/core/exercises/index.ts";
+import { encodeRun, seconds } from "#classroom/core/simulation/index.ts";
 
 test.use({ hasTimeline: true });
 
@@ -33,6 +36,28 @@ test("a live cluster continues in the playground, with its names and its leader"
     await expect(plain.page.getByRole("button", { name: /Open the playground/ })).toBeVisible();
   });
 });
+
+const RUN = encodeRun({ setup: briskCluster(1), actions: [], until: seconds(2) });
+
+for (const [kind, link] of [
+  ["a run", hashOfRun(RUN)],
+  ["an exercise", "#exercise=another-leader"],
+] as const) {
+  test(`a reload keeps the link to ${kind}, though the simulation is still loading`, async ({
+    page,
+    context,
+    plain,
+  }) => {
+    const asked = Promise.withResolvers();
+    await context.route(/\/worker-[^/]+\.js$/, asked.resolve, { times: 1 });
+    await plain.visit(link);
+    await asked.promise;
+    await page.reload();
+
+    await expect(page.getByRole("button", { name: "Choose S1" })).toBeVisible();
+    expect(page.url()).toContain(link);
+  });
+}
 
 test("paused, nothing is painted; a step changes the link, which shows the same again", async ({
   page,

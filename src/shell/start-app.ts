@@ -105,8 +105,13 @@ export async function startApp(): Promise<RunningApp> {
     exercise: address.exercise,
     setRunInAddress(text) {
       const { lesson: open, exercise } = app.store.getState();
+      const href = withSource(window.location.href, undefined, servedExporter);
       // In a lesson the address names the step, which already determines the run.
-      if (open === undefined) setHash({ run: text, exercise });
+      if (open === undefined) {
+        setHash({ run: text, exercise }, href);
+      } else {
+        showAddress(href);
+      }
     },
     goHome(): boolean {
       if (savedPlace === undefined) return screens.goHome();

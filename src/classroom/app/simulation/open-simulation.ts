@@ -54,9 +54,15 @@ export function showSimulation(
   const opened = openSimulation(start, host);
   if (!opened.ok) return host.store.getState().showError(opened.error);
   const { name, source, controls } = opened.value;
-  host.showInAddress(undefined);
   host.controller.open(name, source, { controls });
   host.store.getState().setExercise(exercise);
+
+  // The worker may take seconds to load, and a reload must not lose the link meanwhile.
+  if ("run" in start) {
+    host.setRunInAddress?.(start.run);
+  } else {
+    host.showInAddress(undefined);
+  }
 }
 
 export function restartSimulation({ store }: SimulationHost): void {

@@ -183,18 +183,21 @@ export function updateAddress(changes: Changes): void {
  * Sets the `#` part of the page's URL to a lesson's step or to a simulation run, which may belong
  * to an exercise. With neither, the `#` part is removed.
  */
-export function setHash({
-  run,
-  lesson,
-  exercise,
-}: Partial<Pick<PageAddress, "run" | "lesson">> & {
-  readonly exercise?: string | undefined;
-}): void {
+export function setHash(
+  {
+    run,
+    lesson,
+    exercise,
+  }: Partial<Pick<PageAddress, "run" | "lesson">> & {
+    readonly exercise?: string | undefined;
+  },
+  href = window.location.href,
+): void {
   let hash = run === undefined ? "" : hashOfRun(run, exercise);
   if (lesson !== undefined) {
     hash = `#lesson=${[lesson.id, lesson.step || [], lesson.part ?? []].flat().join("/")}`;
   }
-  showAddress(window.location.href.replace(/#.*/, "") + hash);
+  showAddress(href.replace(/#.*/, "") + hash);
 }
 
 /**
