@@ -75,6 +75,7 @@ test("after Open in playground, Undo leaves the lesson's own actions", async ({ 
   await expect(page.locator(".lesson-onward")).toHaveAttribute("aria-busy", "false");
   await page.getByRole("button", { name: lessonText.tryIt }).click();
   await expect(page).toHaveURL(/'hold-timers'/);
+  await expect(page.locator("[data-move=crash]")).toContainText(/Crash S\d/);
   const opened = page.url();
 
   await page.locator("[data-move=crash]").click();
