@@ -6,7 +6,7 @@ import { createInterface } from "node:readline";
 import { chromium } from "@playwright/test";
 
 /** The check may run beside others, at a low priority. */
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 /** `home` is a project that has the package in its `node_modules`. */
 export async function watchInstalled(home) {
@@ -19,13 +19,13 @@ export async function watchInstalled(home) {
 
   try {
     const page = await browser.newPage();
-    page.setDefaultTimeout(PATIENCE_MS);
+    page.setDefaultTimeout(TIMEOUT_MS);
     await page.goto(address);
     await page.getByRole("button", { name: "Crash", disabled: false }).click();
     await page.getByRole("region", { name: "Summary" }).getByText("was elected").waitFor();
 
     await page.goto(`${address}?sample=lecture`);
-    await page.getByText("We recorded five real ones").first().waitFor();
+    await page.getByText("We recorded real ones").first().waitFor();
   } finally {
     await browser.close();
     demo.kill();
