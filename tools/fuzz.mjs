@@ -28,7 +28,7 @@ const SEED = Number(values.seed);
 const AT_ONCE = 300;
 /** Between two looks at whether everybody is still served. */
 const ROUND = 20_000;
-const PATIENCE_MS = 150;
+const REPLY_TIMEOUT_MS = 150;
 /** A viewer that may come in waits longer. */
 const WELCOME_MS = 3_000;
 const MEMORY_LIMIT = 400_000_000;
@@ -46,7 +46,7 @@ function dial(chance, port) {
   const socket = connect({ port, host: "127.0.0.1", localAddress });
   socket.on("error", () => {});
   // Whoever keeps us waiting is left.
-  socket.setTimeout(PATIENCE_MS, () => socket.destroy());
+  socket.setTimeout(REPLY_TIMEOUT_MS, () => socket.destroy());
   return socket;
 }
 
@@ -84,7 +84,7 @@ async function sendFrames(chance, port, token) {
     } else {
       socket.write(Buffer.concat(frames));
     }
-    socket.setTimeout(PATIENCE_MS);
+    socket.setTimeout(REPLY_TIMEOUT_MS);
     if (chance() < 0.7) socket.end();
   });
 
