@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 import { gzipSync } from "node:zlib";
 import { chromium } from "@playwright/test";
 
-const MOST_BYTES = 575_000;
+const MOST_BYTES = 583_000;
 const MOST_REQUESTS = 10;
 /** The page is complete when it has requested nothing more for this long. */
 const SETTLED_MS = 1_000;

@@ -34,6 +34,8 @@ export interface PanelState {
   readonly isSharing: boolean;
   /** The sentence above the picture in full, while it is shortened there. */
   readonly wholeSentence: string | undefined;
+  /** Whether the ballot table is beside the graph, so that nothing else need repeat it. */
+  readonly showsBallots: boolean;
 }
 
 export interface PanelActions {
@@ -58,6 +60,7 @@ export interface PanelActions {
   showLogLine: (line: LogLinePlace | undefined) => void;
   setSharing: (isSharing: boolean) => void;
   setWholeSentence: (sentence: string | undefined) => void;
+  setShowsBallots: (showsBallots: boolean) => void;
 }
 
 /** What opening another source resets. */
@@ -100,6 +103,7 @@ export function createPanelSlice(
     tab: "incidents",
     panelOpen: false,
     wholeSentence: undefined,
+    showsBallots: false,
     setTab(tab) {
       isOpenedByPage = false;
       isOnlyForInspector = false;
@@ -170,5 +174,6 @@ export function createPanelSlice(
     showLogLine: (logLine) => set({ logLine }),
     setSharing: (isSharing) => set({ isSharing }),
     setWholeSentence: (wholeSentence) => set({ wholeSentence }),
+    setShowsBallots: (showsBallots) => set({ showsBallots }),
   });
 }
