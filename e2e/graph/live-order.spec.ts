@@ -84,7 +84,7 @@ test.describe("live", () => {
     }
 
     await expect(raftglass.summary).toContainText("node-2 is asking for votes");
-    await expect(raftglass.health).toContainText(/No leader.*node-2 is asking for votes/);
+    await expect(raftglass.health).toContainText(/No leader.*4 of 5 voters up/);
     await expect(raftglass.health).not.toContainText("node-2 leads");
     await clock.pass(250);
     await expect.poll(winner(page)).toBe("leader, 4 of 5 votes");

@@ -63,7 +63,7 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   await expect(steps(page).last()).toContainText(incidentsText.now);
   exporter.send(...captured(20_000, 24_000));
   await expect(steps(page).nth(1)).toContainText("node-3 starts an election");
-  await expect(raftglass.health).toContainText("node-3 is asking for votes");
+  await expect(raftglass.summary).toContainText(/node-3 is (?:asking for votes|a candidate)/);
   exporter.send(...captured(24_000, 29_000));
   await expect(steps(page).last()).toContainText(toldStep("node-3", { shownBy: "change" }));
   await expect(titles(page).first()).toHaveText("No leader for 8.2 s");

@@ -47,7 +47,7 @@ describe("an election", () => {
     expect(
       film(3_000, ({ roleOf }) => `${roleOf("b")}: ${drawn.header().words} | ${drawn.sentence()}`),
     ).toEqual([
-      "candidate: No leader for 1 s · b is asking for votes | a went down. b is asking for votes, and needs 3.",
+      "candidate: No leader for 1 s · 4 of 5 voters up | a went down. b is asking for votes, and needs 3.",
       `leader: b leads · 4 of 5 voters up · tolerates 1 more failure | ${toldWin("b")} with 4 of 5 votes, after a went down.`,
     ]);
   });

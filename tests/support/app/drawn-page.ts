@@ -26,7 +26,7 @@ function readHeader(truth: AppState) {
   const line = chooseLine(trueLine, drawn === truth ? undefined : read(drawn));
 
   const isAhead = drawn !== truth && line === trueLine && line.isAlarm;
-  return { words: [line.headline, ...line.facts].join(" · "), isAhead };
+  return { words: [line.headline, ...line.factsAboveSummary].join(" · "), isAhead };
 }
 
 /** Stages the session that is in the store now. */

@@ -35,7 +35,8 @@ export function Status(props: { line: StatusLine; trueLine: StatusLine; isAlone:
         >
           <WholeNames text={isNow ? `${statusLineText.health.now}${headline}` : headline} />
         </bdi>{" "}
-        {!replayed && (isAlone ? <StatusSentence line={line} /> : <Facts line={line} />)}
+        {!replayed &&
+          (isAlone ? <StatusSentence line={line} /> : <Facts line={line} isSlow={isSlow} />)}
         <Announcements line={trueLine} />
       </div>
       {isAlone && retry !== "" && (
@@ -64,8 +65,11 @@ const DOT = " · ";
 
 /**
  * Shows the short facts beside the headline. One that doesn't fit is hidden rather than cut off.
+ * In slow motion the sentence below is about a step, so only the header can name the present candidates.
  */
-function Facts({ line: { age, facts, risk } }: { line: StatusLine }) {
+function Facts({ line, isSlow }: { line: StatusLine; isSlow: boolean }) {
+  const { age, risk } = line;
+  const facts = isSlow ? line.facts : line.factsAboveSummary;
   return [age, ...facts, risk].filter(Boolean).map((fact, index) => (
     <span key={fact} className="status-fact">
       {index > 0 && DOT}

@@ -277,3 +277,10 @@ test("a fault that a test has caused is named as the cause, and raises no alarm"
   expect(written(line)).toBe("Live | No leader for 3 s | The test has crashed node-1.");
   expect(line).toMatchObject({ isBad: false, isCalm: false, isAlarm: false, outlook: "" });
 });
+
+test("only a header above the summary leaves out the candidates", () => {
+  const line = lineAt(5_000, { cluster: clusterOf(DOWN, "candidate", "", "", "") });
+  expect(line.factsAboveSummary).toEqual(["4 of 5 voters up"]);
+  expect(line.facts).toEqual(["node-2 is asking for votes"]);
+  expect(line.sentence).toBe("node-2 is asking for votes.");
+});
