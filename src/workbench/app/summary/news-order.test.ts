@@ -60,7 +60,9 @@ it("adds why a challenger fails to the news of a member that is down", () => {
     all.pass(3_000);
   }
 
-  expect(read(all)).toBe("e is down. b is trying to be elected. a, c and d refused to vote for b.");
+  expect(read(all)).toBe(
+    "e is down. b is trying to be elected. b got 1 of the 3 votes needed: a, c and d refused.",
+  );
 });
 
 it("tells a snapshot before an alarm", () => {
@@ -121,7 +123,7 @@ it("keeps the sides of a split in the sentence about a vote", () => {
   }
 
   const { votes, claims } = sentenceIn(all.page.store.getState());
-  expect(read(all)).toBe("The cluster has split. d and e refused to vote for c.");
+  expect(read(all)).toBe("The cluster has split. c got 1 of the 3 votes needed: d and e refused.");
   expect(votes).toBeDefined();
   expect(claims?.partition?.sides.map(({ members }) => members)).toEqual([
     ["id-a", "id-b"],

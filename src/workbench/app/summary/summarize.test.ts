@@ -32,11 +32,7 @@ function read(state: AppState, alarm?: string): string {
 
 it.each([
   [2, "44:50", `${toldWin("host-4")} just now, after host-1 went down. host-1 is back.`],
-  [
-    2,
-    "45:16",
-    "No winner yet. Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
-  ],
+  [2, "45:16", "No winner yet. The votes of term 4 were split: nobody got 3."],
   [2, "45:22", `${toldWin("host-1")} with 4 of 5 votes, after host-4 stopped answering.`],
   [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
   // These two did not see the election, which was earlier.

@@ -53,7 +53,7 @@ it("leaves time to read who stands, and then gives one reason for all split roun
   expect(aboutVotes()).toEqual([
     ASKING,
     "a went down. b and c are asking for votes, and need 3.",
-    "No winner yet. The votes were split, so nobody got a majority.",
+    "No winner yet. The votes were split: nobody got 3.",
   ]);
 
   // Both count as one sentence, whose 13 words take 3.25 s to read.
@@ -125,12 +125,16 @@ it("names the new majority as soon as a learner is promoted", () => {
   expect(sentence()).toContain("needs 4");
 });
 
-it("invents no reason for a refusal", () => {
+it.each([
+  ["cde", "b got 1 of the 3 votes needed: c, d and e refused."],
+  // The vote of e may have gone unreported.
+  ["cd", "c and d refused to vote for b."],
+])("invents no reason and no count if %s refuse", (voters, reason) => {
   const { stand, answer, pass, sentence } = afterCrash();
   stand("b");
-  answer("cd", "b", "refused");
-  pass(3_000);
-  expect(sentence()).toBe("No winner yet. c and d refused to vote for b.");
+  answer(voters, "b", "refused");
+  pass(3_500);
+  expect(sentence()).toBe(`No winner yet. ${reason}`);
 });
 
 it("says why nobody can win without a majority", () => {

@@ -95,6 +95,14 @@ test.each([
   ["split", "b", false],
 ] as const)("judges the reason %s by %s, if b has only refused", (hindrance, voter, isTrue) => {
   const votes = (TRUTH.votes ?? []).map((vote) => ({ ...vote, isGranted: false }));
-  const failure = { hindrance, candidate: "a", voters: [voter], term: 2, votes: 1, needed: 2 };
+  const failure = {
+    hindrance,
+    candidate: "a",
+    voters: [voter],
+    term: 2,
+    votes: 1,
+    needed: 2,
+    isCountFinal: false,
+  };
   expect(hasHappened(failure, { ...TRUTH, votes }, 5_000)).toBe(isTrue);
 });
