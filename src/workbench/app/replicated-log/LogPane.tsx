@@ -30,14 +30,27 @@ function looksSame(a: LogInView | undefined, b: LogInView | undefined): boolean 
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-export function LogPane() {
+interface LogPaneProps {
+  /**
+   * Something else in the place of the cells. All around them keeps its room, so that no row moves.
+   * `sideEnds` are the members below whose rows the log has its remark on a side of a split.
+   */
+  readonly standIn:
+    | { readonly title: string; readonly render: (sideEnds: readonly string[]) => ReactNode }
+    | undefined;
+  /** It gets the room that is left below the caption. */
+  readonly children: ReactNode;
+}
+
+export function LogPane({ standIn, children }: LogPaneProps) {
   const picture = useSampled(readDrawnLog, looksSame);
   const showsRequests = useAppStore(hasRequests);
   const isBesideThePoint = useAppStore(
     ({ slowMotion }) => slowMotion?.replay.type === "election" && !slowMotion.replay.turnsOnLogs,
   );
   const rows = picture?.rows ?? [];
-  const braces = rows.filter((row) => "endsSide" in row).length;
+  const sideEnds = rows.filter((row) => "endsSide" in row).map(({ uuid }) => uuid);
+  const braces = sideEnds.length;
   const wholeName = picture?.type === "cells" ? picture.wholeName : undefined;
 
   const sizes = {
@@ -51,20 +64,19 @@ export function LogPane() {
       className="log-pane"
       style={sizes as CSSProperties}
       data-crowded={rows.length > 6}
-      data-beside-the-point={isBesideThePoint}
+      data-beside-the-point={isBesideThePoint && !standIn}
       data-requests={showsRequests}
     >
       <div className="log-title">
-        <h2>{pageText.replicatedLog}</h2>
-        <span>{picture?.numbers}</span>
+        <h2>{standIn?.title ?? pageText.replicatedLog}</h2>
+        <span>{!standIn && picture?.numbers}</span>
       </div>
-      {picture === undefined && <p className="muted">{text.nothing}</p>}
-      {picture?.type === "cells" && <Cells picture={picture} />}
-      {picture?.type === "bars" && <Bars picture={picture} />}
+      {standIn ? standIn.render(sideEnds) : <Entries picture={picture} />}
       <p className="log-caption" data-brief={braces > 0}>
         <b>{picture?.caption?.lead}</b> {picture?.caption?.rest}
         <small>{picture?.note}</small>
       </p>
+      {children}
       <p className="log-legend">
         {wholeName !== undefined && <b translate="no">{wholeName}</b>}
         {picture?.type === "cells" && <span className="log-number-key">{text.numberKey}</span>}
@@ -77,4 +89,9 @@ export function LogPane() {
       {showsRequests && <Requests />}
     </div>
   );
+}
+
+function Entries({ picture }: { picture: LogInView | undefined }) {
+  if (picture === undefined) return <p className="muted">{text.nothing}</p>;
+  return picture.type === "cells" ? <Cells picture={picture} /> : <Bars picture={picture} />;
 }

@@ -27,14 +27,22 @@ export function LogTable(props: {
    * they treat each row as one image.
    */
   isGrid?: boolean;
+  /** Whether screen readers get the headings too. Otherwise each cell's label names its column. */
+  hasColumnHeaders?: boolean;
   /** The members are in different terms, so the heads of the rows show those in full colour. */
   termsDiffer?: boolean;
 }) {
-  const { isGrid = false } = props;
+  const { isGrid = false, hasColumnHeaders = false } = props;
   return (
     <>
-      <div className="log-row" aria-hidden="true">
-        <span className="log-head">{props.corner}</span>
+      <div
+        className="log-row"
+        role={hasColumnHeaders ? "row" : undefined}
+        aria-hidden={!hasColumnHeaders}
+      >
+        <span className="log-head" role={hasColumnHeaders ? "columnheader" : undefined}>
+          {props.corner}
+        </span>
         {props.headings}
       </div>
       {props.rows.map((row) => (

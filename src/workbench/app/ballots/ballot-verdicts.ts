@@ -1,0 +1,155 @@
+/** Words the verdict on a column: who won and how its lead ended, or why nobody won. */
+import { duration, formatWholeSeconds } from "#viewer/core/base/index.ts";
+import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
+import type { Leadership } from "#workbench/core/history/detect/incidents/index.ts";
+import type { Ballot, TableRound } from "#workbench/core/history/tell/election-replay/index.ts";
+import { sessionHistory } from "../store/index.ts";
+import { lossText } from "../store/loss.text.ts";
+import { stepDownOf } from "../store/wins-in-view.ts";
+import { summaryText } from "../summary/summary.text.ts";
+import { type BallotContext, isStillLeading } from "./ballot-context.ts";
+import { ballotText as text } from "./ballots.text.ts";
+
+export interface Verdict {
+  readonly lead: string;
+  readonly rest: string;
+}
+
+export function judgeLeadership(
+  round: TableRound,
+  won: Leadership,
+  isFormer: boolean,
+  rounds: readonly TableRound[],
+  context: BallotContext,
+): Verdict {
+  const { cluster, nameOf } = context;
+  const name = nameOf(won.uuid);
+  const successor = isFormer ? rounds.at(-1)?.won : undefined;
+
+  if (successor?.uuid !== won.uuid && isStillLeading(won, cluster)) {
+    if (successor) return { lead: text.stillClaims(name), rest: "" };
+    if (round.counts.length === 0) return { lead: text.leadsNow(name), rest: "" };
+    return { lead: (isFormer ? text.won : text.wins)(name), rest: `: ${countWin(round, won)}` };
+  }
+
+  const { begin, end, beganUnseen, endedUnseen, cutOff } = won;
+  const isTimed = end !== undefined && !beganUnseen && !endedUnseen && !cutOff;
+  const span = isTimed ? formatWholeSeconds(duration(end - begin)) : "";
+  const until = describeEnd(won, rounds, context);
+  return { lead: text.ledFor(name, span), rest: until && `, ${until}` };
+}
+
+function describeEnd(
+  won: Leadership,
+  rounds: readonly TableRound[],
+  context: BallotContext,
+): string {
+  const { session, cluster, nameOf } = context;
+  const { incidents, elections } = sessionHistory(session);
+  const outages = incidents.filter((each) => each.type === "leaderless");
+  const { lost } =
+    [...elections.map((each) => ({ lost: each.lost, begin: each.from })), ...outages].find(
+      ({ lost: each, begin }) =>
+        each?.uuid === won.uuid && begin >= won.begin && begin <= (won.end ?? 0) + LATE_REPORT_MS,
+    ) ?? {};
+  if (lost?.transferredTo !== undefined) return text.untilIt(summaryText.handedOver);
+
+  const stepDown = stepDownOf(won, session, cluster);
+  if (stepDown === undefined || lost?.how === "was cut off") {
+    return lost ? text.untilIt(lossText(lost)) : "";
+  }
+
+  // The member that brings the news need not have begun that term.
+  const { by, newTerm } = stepDown;
+  if (by === undefined) return text.untilMet(newTerm);
+  const ballot = rounds.find(({ term }) => term === newTerm)?.ballots.get(by.uuid);
+  const isItsOwn = by.how !== "answers" || ballot?.type === "stood";
+  return (isItsOwn ? text.untilTerm : text.untilTold)(nameOf(by.uuid), newTerm);
+}
+
+function countWin({ counts, needed, ballots }: TableRound, won: Leadership): string {
+  const votes = counts.find(({ candidate }) => candidate === won.uuid)?.votes ?? 0;
+  if (needed !== undefined && votes >= needed) {
+    return `${text.votes(votes)}, ${text.needed(needed)}`;
+  }
+
+  const words = [...ballots.values()].flatMap((ballot) =>
+    ballot.type === "answered" && ballot.candidates.includes(won.uuid) ? ballot.word : [],
+  );
+  const [word] = words;
+  if (word !== undefined && words.every((each) => each === word)) {
+    return text.answered(words.length, `“${word}”`);
+  }
+
+  return votes > 1 ? text.seen(votes) : text.noVoteSeen;
+}
+
+/** The members whose ballot in that round is of one of these types. */
+function findVoters({ ballots }: TableRound, ...types: Ballot["type"][]): readonly string[] {
+  return [...ballots].filter(([, { type }]) => types.includes(type)).map(([uuid]) => uuid);
+}
+
+/** The ballots of a round that may have gone to anybody. */
+function countUnknown(round: TableRound): number {
+  return findVoters(round, "unknown", "answered", "silent").length;
+}
+
+function mostVotesOf({ counts }: TableRound): number {
+  return counts[0]?.votes ?? 0;
+}
+
+/** Whether the votes that were not seen couldn't have made a winner. */
+function isShort(round: TableRound): boolean {
+  return mostVotesOf(round) + countUnknown(round) < (round.needed ?? 0);
+}
+
+/** What kept a round from a majority, if its cells show it. */
+function findHindrance(round: TableRound): keyof typeof text.hindrances | undefined {
+  const absent = findVoters(round, "down", "frozen", "cut off", "no voter");
+  if (round.ballots.size - absent.length < (round.needed ?? 0)) return "absent";
+  if (round.counts.length > 1) return "split";
+  return findVoters(round, "refused").length > 0 ? "refused" : undefined;
+}
+
+/** The verdict on failed rounds that share a column. */
+export function judgeRun(run: readonly TableRound[]): Verdict {
+  const [first] = run;
+  const isWhole = run.every(({ term }, place) => !term || term === (first?.term ?? 0) + place);
+  const lead = isWhole && run.every(isShort) ? text.noWinner : text.noWinnerSeen;
+
+  const hindrances = new Set(run.flatMap((round) => findHindrance(round) ?? []));
+  const why = [...hindrances].toSorted().map((each) => text.hindrances[each]);
+  return { lead, rest: why.length > 0 ? `: ${why.join("; ")}` : "" };
+}
+
+/** The verdict on one round without a winner. If it `isOpen`, it may still get one. */
+export function judgeFailure(round: TableRound, isOpen: boolean, context: BallotContext): Verdict {
+  const { nameOf } = context;
+  const { counts, needed } = round;
+  const isKnown = countUnknown(round) === 0;
+  const refusers = findVoters(round, "refused");
+
+  // A member that has refused may still stand in the open round, or vote for a rival. The cells and
+  // the rings count such a round, and its verdict stands still.
+  if (isOpen && !(isKnown && isShort(round) && refusers.length === 0)) {
+    return { lead: text.open, rest: needed ? `: ${text.votesNeeded(needed)}` : "" };
+  }
+
+  const hindrance = findHindrance(round);
+  const lead = isShort(round) ? text.noWinner : text.noWinnerSeen;
+  if (findVoters(round, "answered").length > 0) return { lead, rest: "" };
+
+  const most = mostVotesOf(round);
+  const isTie = counts[1]?.votes === most;
+  const votes = isKnown ? text.votes(most) : text.seen(most);
+  const best = nameOf(counts[0]?.candidate ?? "");
+  const count = isTie ? text.each(votes) : (isKnown ? text.got : text.seenFor)(best, votes);
+  const tally = `: ${count}${needed ? `, ${text.needed(needed)}` : ""}`;
+  if (isTie && isKnown && isShort(round)) return { lead: text.tie, rest: tally };
+
+  const why =
+    hindrance === "refused"
+      ? text.refusers(refusers.map(nameOf))
+      : hindrance && text.hindrances[hindrance];
+  return { lead, rest: why ? `${tally}; ${why}` : tally };
+}
