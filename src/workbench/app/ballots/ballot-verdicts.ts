@@ -27,7 +27,8 @@ export function judgeLeadership(
   const successor = isFormer ? rounds.at(-1)?.won : undefined;
 
   if (successor?.uuid !== won.uuid && isStillLeading(won, cluster)) {
-    if (successor) return { lead: text.stillClaims(name), rest: "" };
+    const wasCutOff = rounds.at(-1)?.ballots.get(won.uuid)?.type === "cut off";
+    if (successor) return { lead: text.stillClaims(name), rest: wasCutOff ? text.wasCutOff : "" };
     if (round.counts.length === 0) return { lead: text.leadsNow(name), rest: "" };
     return { lead: (isFormer ? text.won : text.wins)(name), rest: `: ${countWin(round, won)}` };
   }
