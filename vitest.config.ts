@@ -51,8 +51,7 @@ function project(name: string, settings: Project): TestProjectInlineConfiguratio
 
 export default defineConfig(({ mode }) => {
   const isQuick = mode === "quick";
-  const skipsLongTag = isQuick && process.env["RAFTGLASS_RUN_TAGGED"] !== "1";
-  const quick = project("quick", { include: [ALL], exclude: [LONG], skipsLongTag });
+  const quick = project("quick", { include: [ALL], exclude: [LONG], skipsLongTag: isQuick });
 
   const long = [
     // CI runs these at low priority, where a test may wait minutes for a processor.

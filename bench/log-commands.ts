@@ -1,7 +1,7 @@
 /** Measures `raftglass history` on large logs, beside a log viewer and grep. */
-import { spawnSync } from "node:child_process";
 import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { hasProgram } from "#tests/support/server/programs.ts";
 import { COMMAND, type Cost, TICK_MS, type Words, run } from "./command-cost.ts";
 import { sized } from "./form.ts";
 import { MEMBERS, bundleFiles, electionLines, logOf } from "./log-files.ts";
@@ -57,7 +57,7 @@ function history(...words: readonly string[]): Words {
 
 /** Nothing where lnav is not installed. */
 function viewer(files: readonly string[]): readonly Words[] {
-  const isThere = spawnSync("lnav", ["-V"]).status === 0;
+  const isThere = hasProgram("lnav", "-V");
   return isThere ? [["lnav", "-n", "-c", `:filter-in ${WORDS}`, ...files]] : [];
 }
 

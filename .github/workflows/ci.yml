@@ -4,7 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # These two run all tests: every Monday, and on request.
+  # These two also audit the packages: every Monday, and on request.
   schedule:
     - cron: "17 3 * * 1"
   workflow_dispatch:
@@ -18,9 +18,13 @@ concurrency:
 
 jobs:
   linux:
-    name: Tests on Linux
+    name: ${{ matrix.part }} on Linux
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [live, page, sources, classroom, logs, verdicts, judges, servers, clusters, package]
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 45
     # .ci/run installs Debian's browsers and servers, which needs root. The runner itself is Ubuntu,
     # whose packages differ, and its user is not root.
     container:
@@ -34,10 +38,7 @@ jobs:
       # The checks of installing clone the checkout, which Git refuses if another user owns it.
       - name: Take ownership of the checkout and the home folder
         run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
-      - if: github.event_name == 'push' || github.event_name == 'pull_request'
-        run: bash .ci/run
-      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: bash .ci/run --all
+      - run: bash .ci/run ${{ matrix.part }}
 
   quick:
     name: Quick tests on ${{ matrix.os }}

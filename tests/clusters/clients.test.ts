@@ -1,4 +1,4 @@
-import { execFile, spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { Reporter } from "../../clients/typescript/raftglass.ts";
+import { hasProgram, isInstalled } from "../support/server/programs.ts";
 import { runCommand } from "../support/server/run-command.ts";
 
 const run = promisify(execFile);
@@ -45,10 +46,6 @@ const LANGUAGES: readonly Language[] = [
 
 const TOLD_BY_THE_TEST = /S1 applied "?x"? at index 1, but S3.*votes failed at .*: no agreement/s;
 
-function isInstalled(program: string): boolean {
-  return spawnSync(program, [program === "go" ? "version" : "--version"]).error === undefined;
-}
-
 async function findingsIn(file: string): Promise<string> {
   return (await runCommand(["check", file])).out;
 }
@@ -66,7 +63,7 @@ async function startDeafListener(): Promise<string> {
 }
 
 for (const { name, program, build, command } of LANGUAGES) {
-  describe.runIf(isInstalled(program))(`the file for ${name}`, () => {
+  describe.runIf(hasProgram(program))(`the file for ${name}`, () => {
     it("reports what check reads, and never waits for a listener", async () => {
       const cwd = fileURLToPath(new URL(`../../clients/${name}/`, import.meta.url));
       const [compiler, ...options] = build ?? [];
@@ -92,8 +89,9 @@ for (const { name, program, build, command } of LANGUAGES) {
 
 /** Where Debian puts the sources of Go libraries. */
 const GO_LIBRARIES = "/usr/share/gocode";
+const HASHICORP_RAFT = `${GO_LIBRARIES}/src/github.com/hashicorp/raft`;
 
-describe.runIf(existsSync(`${GO_LIBRARIES}/src/github.com/hashicorp/raft`))(
+describe.runIf(isInstalled("hashicorp/raft", existsSync(HASHICORP_RAFT)))(
   "the file for hashicorp/raft",
   () => {
     it("reports who leads, and breaks no rule", async () => {

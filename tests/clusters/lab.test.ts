@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { hasProgram } from "../support/server/programs.ts";
 import { runCommand } from "../support/server/run-command.ts";
 
 type Line = Readonly<Record<string, unknown>>;
@@ -20,10 +21,6 @@ interface Run {
 const folder = mkdtempSync(join(tmpdir(), "raftglass-lab-"));
 const program = join(folder, "lab.test");
 afterAll(() => rmSync(folder, { recursive: true }));
-
-function works(command: string, word: string): boolean {
-  return spawnSync(command, [word]).error === undefined;
-}
 
 /** `before`: what the file holds. Every line must be whole. */
 function record(tests: string, before = "an earlier run\n", prefix = ""): Run {
@@ -40,10 +37,10 @@ function valuesOf(lines: readonly Line[], field: string): readonly unknown[] {
   return lines.filter((line) => field in line).map((line) => line[field]);
 }
 
-describe.runIf(works("go", "version"))("a lab that the Go file records", () => {
+describe.runIf(hasProgram("go"))("a lab that the Go file records", () => {
   beforeAll(async () => {
     const cwd = fileURLToPath(new URL("../verification/own-raft/", import.meta.url));
-    const race = works("gcc", "--version") ? ["-race"] : [];
+    const race = hasProgram("gcc") ? ["-race"] : [];
     await promisify(execFile)("go", ["test", "-c", ...race, "-o", program, "./lab"], { cwd });
   }, 180_000);
 

@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { hasProgram } from "../support/server/programs.ts";
 import { blocksIn, commandsIn, unixProblemOf, windowsProblemOf } from "./pasting.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");
@@ -30,7 +31,7 @@ test("the README's commands suit PowerShell 5.1 and cmd", () => {
 });
 
 test.for(["bash", "zsh"])("%s can parse every block", (shell, { skip }) => {
-  skip(spawnSync(shell, ["-c", "true"]).status !== 0, `${shell} is not installed`);
+  skip(!hasProgram(shell), `${shell} is not installed`);
   for (const input of PAGES.flatMap((path) => blocksIn(read(path)))) {
     const { status, stderr } = spawnSync(shell, ["-n"], { input, encoding: "utf8" });
     expect({ input, status, stderr }).toMatchObject({ status: 0 });

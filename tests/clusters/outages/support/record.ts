@@ -1,6 +1,7 @@
 /** Runs outages on real servers, several side by side, and saves each in a folder. */
 import { mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { isInstalled } from "#tests/support/server/programs.ts";
 import {
   type ServerProcess,
   eventually,
@@ -26,7 +27,8 @@ export interface Recorded {
 export async function recordAll(runs: readonly OutageRun[], folder: string): Promise<Recorded> {
   const versions = new Map<string, string | undefined>();
   for (const program of new Set(runs.flatMap(programsOf))) {
-    versions.set(program, await versionOf(program));
+    const version = await versionOf(program);
+    if (isInstalled(program, version !== undefined)) versions.set(program, version);
   }
 
   const waiting = [...runs];
