@@ -36,6 +36,14 @@ interface Reported {
   readonly brokenRules?: readonly Violation[];
 }
 
+/** Those of `all` that last until `from` or longer. That holds up to the earliest of their ends. */
+interface KeptLeaderships {
+  readonly all: readonly Leadership[];
+  readonly kept: readonly Leadership[];
+  readonly from: Instant;
+  readonly firstEnd: number;
+}
+
 export class EventLogHistory implements EventLogListener {
   reported: Reported = {};
   /**
@@ -56,6 +64,7 @@ export class EventLogHistory implements EventLogListener {
   #first = -1;
   /** The cached account, with the inputs that it was computed from. */
   #made: { readonly of: readonly unknown[]; readonly account: Account } | undefined;
+  #leaderships: KeptLeaderships | undefined;
   readonly #cardsOf = memoizeWeak(cardsOf);
   #origin: Origin | undefined;
   readonly #busyTimes: BusyTimes | undefined;
@@ -92,8 +101,17 @@ export class EventLogHistory implements EventLogListener {
     return this.#feed.builder.series;
   }
 
+  /** It is the same list until a member changes, or a leadership is forgotten. */
   get leaderships(): readonly Leadership[] {
-    return this.#feed.builder.leaderships.list.filter(({ end = Infinity }) => end >= this.from);
+    const { from } = this;
+    const all = this.#feed.builder.leaderships.list;
+    const last = this.#leaderships;
+    if (last?.all === all && from >= last.from && from <= last.firstEnd) return last.kept;
+
+    const kept = all.filter(({ end = Infinity }) => end >= from);
+    const firstEnd = Math.min(...kept.map(({ end = Infinity }) => end));
+    this.#leaderships = { all, kept, from, firstEnd };
+    return kept;
   }
 
   get absences(): readonly Absence[] {

@@ -75,10 +75,12 @@ export class Leaderships {
   #heard: { readonly uuid: string; readonly at: Instant } | undefined;
   /** Whether the source was lost or silent just before this update. */
   #wasBlind = false;
+  #list: readonly Leadership[] | undefined;
 
-  /** All leaderships, sorted by `end`. Ongoing ones come last. */
+  /** All leaderships, sorted by `end`. Ongoing ones come last. It is the same list until an update. */
   get list(): readonly Leadership[] {
-    return [...this.#ended, ...this.#open.values()];
+    this.#list ??= [...this.#ended, ...this.#open.values()];
+    return this.#list;
   }
 
   get count(): number {
@@ -91,6 +93,7 @@ export class Leaderships {
 
   update(update: ClusterUpdate): void {
     const { members, changes } = update;
+    this.#list = undefined;
     for (const change of changes) this.#noteRole(change, members);
     const awaited = changes.find(awaitsRole);
     if (awaited !== undefined) this.#awaited = { uuid: awaited.after?.uuid, at: awaited.at };
@@ -118,6 +121,7 @@ export class Leaderships {
 
   /** Ends all leaderships because the connection was lost, or silent. */
   cutOff(at: Instant): void {
+    this.#list = undefined;
     const last = this.#ended.pop();
     if (last !== undefined) {
       const { wentDown: _, ...rest } = last;
