@@ -16,7 +16,7 @@ import { event, nodechange } from "../support/wire.ts";
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
-const TOLD = pattern`^${winSource("node-2")} at [\d:]+ with 3 of 5 votes(: it asked first in term 2)?, after node-1 went down\.$`;
+const TOLD = pattern`^${winSource("node-2")} at [\d:]+ with 3 of 5 votes, after node-1 went down\.$`;
 const sentenceOf = (page: Page) => page.locator(".summary-text");
 const watchButton = (page: Page) =>
   page.locator(".summary").getByRole("button", { name: slowMotionText.watch, exact: true });

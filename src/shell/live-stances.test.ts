@@ -154,7 +154,7 @@ describe("a candidate", () => {
     ask("c", 2, answers);
     film(3_000, () => "");
     expect(look()).toMatchObject({ stances: stance, votes: ring });
-    expect(`${drawn.header().words} ${drawn.sentence()}`.includes("ask")).toBe(stance === "");
+    expect(`${drawn.header().alone} ${drawn.sentence()}`.includes("ask")).toBe(stance === "");
   });
 });
 
@@ -169,30 +169,14 @@ describe("the deciding round", () => {
     let readMs = 0;
     const told = film(3_000, () => {
       const sentence = drawn.sentence();
-      readMs += sentence.includes("b asked first") ? 20 : 0;
+      readMs += sentence.includes("b is asking") ? 20 : 0;
       return sentence;
     });
     expect(told.slice(-2)).toEqual([
-      "a went down. b asked first in term 3, and needs 3 votes.",
-      `${toldWin("b")} with 3 of 5 votes: it asked first in term 3, after a went down.`,
+      "a went down. b is asking for votes, and needs 3.",
+      `${toldWin("b")} with 3 of 5 votes, after a went down.`,
     ]);
     expect(readMs).toBeGreaterThan(2_000);
-  });
-
-  it.each([
-    ["a member is out of sight", "e", "unreachable", { term: 1 }],
-    ["a member's role is unknown", "e", "starting", { term: 1 }],
-    ["another is in a later term", "e", "follower", { term: 3 }],
-    ["another stands in the term", "e", "candidate", { term: 2 }],
-  ])("has no first candidate if %s", (_, uuid, role, raft) => {
-    const { ask, become, film, drawn } = afterCrash();
-    become(uuid, role, raft);
-    ask("b", 2, { c: true, d: true });
-    become("b", "leader", { term: 2 });
-    const told = film(3_000, () => drawn.sentence()).join("\n");
-    expect(told).toContain(`${toldWin("b")} with 3 of 5 votes`);
-    expect(told).not.toContain("b asked first");
-    expect(told).not.toContain("it asked first");
   });
 
   it("counts no votes if the winner's majority was not seen", () => {

@@ -15,8 +15,8 @@ it("tells why nobody wins, and then who has won and why", () => {
   const sentences = sentencesOf(pfsd);
   const first = sentences.findIndex((text) => text.includes("No winner"));
   expect(sentences.slice(first, first + 2)).toEqual([
-    "No winner yet. Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
-    `${toldWin("host-2")} with 4 of 5 votes: it asked first in term 3, after host-1 went down.`,
+    "No winner yet. host-2 got 1 of the 3 votes needed: host-3, host-4 and host-5 refused. Unlike in Raft, they must time out first.",
+    `${toldWin("host-2")} with 4 of 5 votes, after host-1 went down.`,
   ]);
 });
 

@@ -17,7 +17,10 @@ const SURROUNDINGS = {
   hovered: undefined,
 } as const;
 
-/** The header's words, as `useDrawnLine` chooses them. Only an alarm `isAhead` of the picture. */
+/**
+ * The header's words, as `useDrawnLine` chooses them. `alone` are those without a summary.
+ * Only an alarm `isAhead` of the picture.
+ */
 function readHeader(truth: AppState) {
   const connection = connectionOf(truth, truth.session!.playheadTime());
   const read = (state: AppState) => lineWithCause(state, state.session!.playheadTime(), connection);
@@ -26,7 +29,11 @@ function readHeader(truth: AppState) {
   const line = chooseLine(trueLine, drawn === truth ? undefined : read(drawn));
 
   const isAhead = drawn !== truth && line === trueLine && line.isAlarm;
-  return { words: [line.headline, ...line.factsAboveSummary].join(" · "), isAhead };
+  return {
+    words: [line.headline, ...line.factsAboveSummary].join(" · "),
+    alone: line.sentence,
+    isAhead,
+  };
 }
 
 /** Stages the session that is in the store now. */

@@ -87,9 +87,9 @@ it("notices a winner that was drawn as not elected", { tags: "long" }, () => {
   expect(broken).toContain("elected after all");
 });
 
-it("notices a wrong first candidate, and a wrong count", { tags: "long" }, () => {
+it("notices a wrong count", { tags: "long" }, () => {
   const broken = brokenBy(({ sentence }) => ({
-    sentence: sentence.replace("first in term ", "$&1").replace(/with \d+ of/, "with 99 of"),
+    sentence: sentence.replace(/with \d+ of/, "with 99 of"),
   }));
-  expect(broken.toSorted()).toEqual(["not the first", "wrong count"]);
+  expect(broken).toEqual(["wrong count"]);
 });

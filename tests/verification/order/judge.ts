@@ -4,7 +4,7 @@ import { type Cluster, isCandidate, statusOf } from "#viewer/core/cluster/index.
 import { drawnPage } from "../../support/app/drawn-page.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { type Stream, endOf } from "../laws/stream.ts";
-import { contradicts, deniesWin, findFalseVote, miscounts, misnamesFirst } from "./screen-laws.ts";
+import { contradicts, deniesWin, findFalseVote, miscounts } from "./screen-laws.ts";
 import { type TrueState, TrueStates, rolesOf } from "./true-states.ts";
 import { TrueVotes } from "./true-votes.ts";
 
@@ -106,7 +106,6 @@ function judgeScreen({ frame, header, sentence }: Screen, votes: TrueVotes, mark
 
   const vote = findFalseVote(picture, votes);
   if (vote !== undefined) mark("false vote", vote);
-  if (misnamesFirst(sentence, picture, votes)) mark("not the first", sentence);
   if (miscounts(sentence, picture, votes)) mark("wrong count", sentence);
 }
 

@@ -18,7 +18,7 @@ export function contradicts(words: string, { cluster, votes }: Picture): boolean
 
     return (
       (says(toldWin(name), `${name} leads`) && node.role !== "leader") ||
-      (says(`${name} is asking`, `${name} asked first`) && !isAsking) ||
+      (says(`${name} is asking`) && !isAsking) ||
       (says(`${name} is not elected`) && !isOut)
     );
   });
@@ -50,15 +50,6 @@ export function findFalseVote(picture: Picture, truth: TrueVotes): string | unde
   });
 
   return wrong && `${wrong.voter} voted for ${wrong.candidate}`;
-}
-
-/** Whether the sentence calls the wrong member the first of a term. */
-export function misnamesFirst(sentence: string, { cluster }: Picture, truth: TrueVotes): boolean {
-  const term = /asked first in term (\d+)/.exec(sentence)?.[1];
-  if (term === undefined) return false;
-
-  const name = shortLabel(cluster, truth.first.get(Number(term)) ?? "");
-  return !sentence.includes(`${name} asked first`) && !sentence.includes(toldWin(name));
 }
 
 /** Whether the sentence counts more votes for the winner than it has got, or less than a majority. */

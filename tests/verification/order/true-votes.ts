@@ -1,4 +1,4 @@
-/** Follows who really votes for whom and who stands, by the stream's own messages. */
+/** Follows who really votes for whom, by the stream's own messages. */
 import type { Cluster } from "#viewer/core/cluster/index.ts";
 import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { electionKindOf, preVoteKindOf } from "#viewer/core/protocol/index.ts";
@@ -14,8 +14,6 @@ interface TrueVote {
 
 export class TrueVotes {
   readonly votes: TrueVote[] = [];
-  /** By term: the first member that was seen to stand in it. */
-  readonly first = new Map<number, string>();
   readonly #terms = new Map<string, number | undefined>();
   readonly #reported = new Set<string>();
   #next = 0;
@@ -29,10 +27,9 @@ export class TrueVotes {
   #readRecord(eventLog: EventLog, seq: number): void {
     const note = eventLog.noteAt(seq);
     if (note?.type === "change" && note.change.after !== undefined) {
-      const { uuid, role, raft } = note.change.after;
+      const { uuid, raft } = note.change.after;
       this.#terms.set(uuid, raft?.term);
       this.#noteReport(uuid, raft, note.change.at);
-      if (role === "candidate" && raft?.term) this.#noteStanding(uuid, raft.term);
     }
 
     const event = eventLog.eventAt(seq);
@@ -41,15 +38,10 @@ export class TrueVotes {
 
     const { source, target, at, isGranted = facts?.isGranted } = event;
     const kind = electionKindOf(event.details);
-    if (kind === "request" && facts?.term) this.#noteStanding(source, facts.term);
     if (kind === "reply" && isGranted) {
       const term = facts?.term ?? this.#terms.get(target);
       this.votes.push({ voter: source, candidate: target, term, at, seq });
     }
-  }
-
-  #noteStanding(uuid: string, term: number): void {
-    if (!this.first.has(term)) this.first.set(term, uuid);
   }
 
   #noteReport(voter: string, raft: { term?: number; votedFor?: string } = {}, at: number): void {

@@ -59,6 +59,12 @@ function isMajority({ voterCounts }: Moment, { needed, voters }: Words): boolean
   );
 }
 
+function haveRefused({ answers }: Moment, { who, candidate }: Words): boolean {
+  return (
+    !answers || namesIn(who).every((voter) => answers.refusals.includes(`${voter} ${candidate}`))
+  );
+}
+
 export const CLAIMS: Readonly<Record<string, Claim>> = {
   leads: {
     words: new RegExp(
@@ -104,20 +110,25 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
       !canCommit && voterCounts.includes(Number(voters)),
   },
   asking: {
-    words: about(
-      "(?:(?:is|are) (?:asking for votes|trying to be elected|not elected)|asked first)",
-    ),
+    words: about("(?:is|are) (?:asking for votes|trying to be elected|not elected)"),
     holds: ({ candidates }, words) => areIn(candidates, words),
   },
   healed: { words: /The cut has healed/g, holds: ({ isHealed = false }) => isHealed },
-  "voting again": { words: /vote again/g, holds: ({ candidates }) => candidates.length > 0 },
+  "voting again": { words: /A candidate needs/g, holds: ({ candidates }) => candidates.length > 0 },
   "no answer": {
     words: new RegExp(`No answer came in time from ${WHO}`, "g"),
     holds: ({ answers }, words) => !answers || areIn(answers.silent, words),
   },
-  refused: {
-    words: about(`refused to vote for (?<candidate>${NAME})`),
-    holds: ({ answers }, { who, candidate }) =>
-      !answers || namesIn(who).every((voter) => answers.refusals.includes(`${voter} ${candidate}`)),
+  refused: { words: about(`refused to vote for (?<candidate>${NAME})`), holds: haveRefused },
+  "too few votes": {
+    words: new RegExp(
+      String.raw`(?<candidate>${NAME}) got (?<votes>\d+) of the (?<needed>\d+) votes needed: ${WHO} refused`,
+      "g",
+    ),
+    holds: (moment, words) =>
+      haveRefused(moment, words) &&
+      isMajority(moment, words) &&
+      Number(words["votes"]) < Number(words["needed"]),
   },
+  "split votes": { words: /were split: nobody got (?<needed>\d+)/g, holds: isMajority },
 };

@@ -33,12 +33,6 @@ export function newestTime({ eventLog }: Session, now: Instant): Instant {
   return instant(Math.max(now, eventLog.lastAt));
 }
 
-/** The term in which this member is known to have asked first, if it stands in it or has just won. */
-export function findFirstTerm(state: AppState, uuid: string): number | undefined {
-  const isFirst = votesInView(state).first.includes(uuid);
-  return isFirst ? state.cluster.nodes.get(uuid)?.raft?.term : undefined;
-}
-
 /** Why the rounds of voting in this scope have failed. */
 export function failureInView(state: AppState, scope: RoundScope): RoundFailure | undefined {
   const { session, cluster } = state;

@@ -31,5 +31,5 @@ it("titles the card in the header's words", () => {
 });
 
 it("tells of the failed rounds, and not of the election that was won earlier", () => {
-  expect(afterCut().sentence.rest).toBe("The members vote again, and a candidate needs 2.");
+  expect(afterCut().sentence.rest).toBe("A candidate needs 2 votes.");
 });

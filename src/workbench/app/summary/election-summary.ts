@@ -4,11 +4,12 @@ import { quoteCandidate } from "#workbench/core/history/tell/election-replay/ind
 import { memberNames } from "../ui/session-history.ts";
 import { formatColumnAge } from "../store/format.text.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
-import { type SummarySentence, summaryText as text } from "./summary.text.ts";
+import { type SummarySentence, sentences, summaryText as text } from "./summary.text.ts";
 import {
   countFailedRounds,
   hasMemberNews,
   hasProblemEnded,
+  hasSteppedDown,
   findLastElection,
   findReturnedMembers,
   type LastElection,
@@ -16,12 +17,14 @@ import {
 import { FRESH_MS } from "./reading-time.ts";
 import { isFromLogs } from "#viewer/core/cluster/index.ts";
 import type { Situation } from "#workbench/core/stream/analysis/index.ts";
-import { longWin } from "#workbench/core/history/detect/incidents/index.ts";
-import { findFirstTerm } from "../store/votes-in-view.ts";
-import { describeMajority } from "./win-summary.ts";
+import { type NameOfUuid, longWin } from "#workbench/core/history/detect/incidents/index.ts";
+import { stepDownText } from "../store/step-down.text.ts";
+import { stepDownOf, winsInView } from "../store/wins-in-view.ts";
+import { describeLosers, describeMajority } from "./win-summary.ts";
 import { lossText } from "../store/loss.text.ts";
 
 const MINUTE_MS = 60_000;
+const STEPPED_DOWN = { how: "stepped down" } as const;
 
 export interface ElectionSentence {
   readonly lead: string;
@@ -35,6 +38,11 @@ export interface ElectionSentence {
 }
 
 export function describeElection(state: AppState, now: Instant): ElectionSentence | undefined {
+  const win = describeWin(state, now);
+  return win && { ...win, rest: sentences(win.rest, describeLosers(state, win.election.winner)) };
+}
+
+function describeWin(state: AppState, now: Instant): ElectionSentence | undefined {
   const { session, cluster } = state;
   const election = findLastElection(state, now);
   if (session === undefined || election === undefined) return undefined;
@@ -42,7 +50,8 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   const { winner, at, wasElected, stillClaimed, lost } = election;
   const nameOf = memberNames(session, cluster);
   const majority = election.isHeardLate ? "" : describeMajority(state, winner);
-  const when = describeHow(state, election, now, majority);
+  const time = describeWhen(state, election, now);
+  const when = majority && time === text.justNow ? majority : `${time} ${majority}`.trim();
   const lead = longWin({
     winner: nameOf(winner),
     shownBy: wasElected || majority ? undefined : "sight",
@@ -56,7 +65,9 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
 
   if (lost === undefined) return { ...told, rest: `${when}.` };
   const who = lost.uuid === winner ? "it" : nameOf(lost.uuid);
-  const how = lost.transferredTo === winner ? text.handedOver : lossText(lost);
+  const reason = explainStepDown(state, lost, nameOf);
+  const how =
+    lost.transferredTo === winner ? text.handedOver : lossText(reason ? STEPPED_DOWN : lost);
   const old = cluster.nodes.get(lost.uuid);
   const isBack = old !== undefined && !old.isInactive && old.role !== "unknown";
   const wentDown = lost.how === "went inactive" && lost.transferredTo !== winner;
@@ -65,7 +76,11 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   }
 
   const returned = wentDown && isBack ? lost.uuid : undefined;
-  const rest = `${when}, after ${who} ${how}.${returned ? ` ${text.isBack(who)}` : ""}`;
+  // The ballot table has the reason.
+  const rest =
+    reason && !state.showsBallots
+      ? `${when}. ${stepDownText.before(nameOf(lost.uuid))} ${reason}`
+      : sentences(`${when}, after ${who} ${how}.`, returned && text.isBack(who));
 
   // Set `lost` only if the old leader's state is unchanged since the election. Otherwise the
   // summary must describe that node separately.
@@ -89,20 +104,24 @@ export function isOldNews(state: AppState, told: ElectionSentence, now: Instant)
   );
 }
 
-/** Says with how many votes it was won, and that the winner asked first, while the graph shows that. */
-function describeHow(
+/** Says which newer term made the last leader step down, and who told it. Empty unless both are known. */
+function explainStepDown(
   state: AppState,
-  election: LastElection,
-  now: Instant,
-  majority: string,
+  lost: NonNullable<LastElection["lost"]>,
+  nameOf: NameOfUuid,
 ): string {
-  const { winner, lost } = election;
-  const when = describeWhen(state, election, now);
-  if (majority === "") return when;
+  const { session, cluster } = state;
+  const { uuid, deposedBy, transferredTo } = lost;
+  if (session === undefined || transferredTo || !hasSteppedDown(lost)) return "";
 
-  const term = lost?.transferredTo === winner ? undefined : findFirstTerm(state, winner);
-  const how = when === text.justNow ? majority : `${when} ${majority}`;
-  return term === undefined ? how : `${how}: ${text.askedFirst("it", term)}`;
+  if (deposedBy) {
+    const by = { uuid: deposedBy.uuid, how: "answers" } as const;
+    return stepDownText.reason({ by, newTerm: deposedBy.term }, nameOf);
+  }
+
+  const former = winsInView(state).at(-2);
+  const stepDown = former?.uuid === uuid ? stepDownOf(former, session, cluster) : undefined;
+  return stepDown?.by ? stepDownText.reason(stepDown, nameOf) : "";
 }
 
 /** Says when the election was. It counts no seconds, so that the sentence stands still to be read. */
@@ -117,11 +136,11 @@ function describeWhen(state: AppState, { at, isHeardLate }: LastElection, now: I
 
 /**
  * Says how many rounds of voting have failed in the current outage. A round has failed once the
- * next has begun, so the text is empty during the first.
+ * next has begun, so the text is empty during the first. It is also empty beside the ballot table.
  */
-export function describeFailedRounds({ session }: AppState, now: Instant): string {
+export function describeFailedRounds({ session, showsBallots }: AppState, now: Instant): string {
   const count = session && countFailedRounds(session, now);
-  return count ? text.failedRounds(count) : "";
+  return count && !showsBallots ? text.failedRounds(count) : "";
 }
 
 /**

@@ -31,13 +31,19 @@ it("tells of a lost write at once, without the older election", { tags: "long" }
     const next = summarize(state(), now, line, connection);
     shown = holdSentence(shown, next, state(), now, line);
     const { lead, rest, entry } = shown.sentence;
-    if (next.lead.includes("lost")) told.push({ text: `${lead} ${rest}`, index: entry?.index });
+    if (wordsOf(next).includes("lost")) told.push({ text: `${lead} ${rest}`, index: entry?.index });
   }
 
   const loss =
     "Writes were lost: x = 5, x = 7 and x = 9 (entries 7 to 9 of term 2) were never committed, so Raft never reported them as saved.";
-  expect(told.slice(0, 30)).toEqual(Array.from({ length: 30 }, () => ({ text: loss, index: 7 })));
-  expect(told.at(-1)).toEqual({ text: loss, index: 7 });
+  // The old leader's step-down has the first words for a moment.
+  const whole = told.findIndex(({ text }) => text === loss);
+  const brief = expect.stringMatching(
+    /stepped down: .* Writes were lost before being committed\./,
+  ) as string;
+  expect(told[0]).toEqual({ text: brief, index: 7 });
+  expect(whole).toBeLessThanOrEqual(40);
+  expect(told.slice(whole)).toEqual(told.slice(whole).map(() => ({ text: loss, index: 7 })));
 });
 
 it("tells from real etcd's log alone of a write that commits late", { tags: "long" }, () => {
@@ -69,35 +75,45 @@ it.for([0.5, 0.25, 0.1])(
   },
 );
 
+/** The demo as soon as its sentence `isDue`, and a way to report something of its leader. */
+function watchUntil(isDue: (sentence: ReturnType<typeof sentenceIn>) => boolean) {
+  const { environment, state } = watchDemo(5, 1);
+  environment.pass(54_000);
+  while (!isDue(sentenceIn(state()))) environment.pass(100);
+
+  const report = (fields: object, more?: object): string => {
+    const node = { uuid: leadersOf(state().cluster)[0]?.uuid, ...fields };
+    const data = { action: "update", node };
+    environment.socket.send(JSON.stringify({ type: "nodechange", data, ...more }));
+    environment.pass(300);
+    return wordsOf(sentenceIn(state()));
+  };
+
+  return { environment, report };
+}
+
+it("tells a lost write before trouble that lasts", { tags: "long" }, () => {
+  const { environment, report } = watchUntil(({ lead }) => lead.includes("lost"));
+  const problem = {
+    id: "p",
+    kind: "disk",
+    effect: "risk",
+    from: 1,
+    title: "A disk is slow",
+    sentence: "Look.",
+  };
+
+  expect(report({}, { ts: environment.unixTime(), problems: [problem] })).toMatch(
+    /^Writes were lost: x = 5, .* as saved\. A disk is slow/,
+  );
+});
+
 it(
-  "tells a lost write before trouble that lasts, and briefly before newer trouble",
+  "tells a lost write briefly before newer trouble, which ends a step-down's words",
   { tags: "long" },
   () => {
-    const { environment, state } = watchDemo(5, 1);
-    environment.pass(54_000);
-    while (!sentenceIn(state()).lead.includes("lost")) environment.pass(100);
-
-    const report = (node: object, more?: object): string => {
-      const data = { action: "update", node };
-      environment.socket.send(JSON.stringify({ type: "nodechange", data, ...more }));
-      environment.pass(300);
-      return wordsOf(sentenceIn(state()));
-    };
-
-    const leader = leadersOf(state().cluster)[0]?.uuid;
-    const problem = {
-      id: "p",
-      kind: "disk",
-      effect: "risk",
-      from: 1,
-      title: "A disk is slow",
-      sentence: "Look.",
-    };
-
-    expect(report({ uuid: leader }, { ts: environment.unixTime(), problems: [problem] })).toMatch(
-      /^Writes were lost: x = 5, .* as saved\. A disk is slow/,
-    );
-    expect(report({ uuid: leader, state: "inactive" })).toMatch(
+    const { report } = watchUntil((sentence) => wordsOf(sentence).includes("lost"));
+    expect(report({ state: "inactive" })).toMatch(
       /^Writes were lost before being committed\. No leader/,
     );
   },

@@ -51,7 +51,8 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
   return { between, cards: shownIn(page).cards.map(({ text }) => text) };
 }
 
-const REFUSED = "Unlike in Raft, pfsd’s followers refuse to vote until they time out.";
+const REFUSED =
+  "host-2, host-3 and host-4 refused to vote for host-1. Unlike in Raft, they must time out first.";
 const RIVALS = "host-2 has committed entry 47. host-5 can't commit its own entry 47.";
 const SPLIT = "The cluster has split: host-5 reaches only host-1, and a majority takes 3.";
 
@@ -59,11 +60,11 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
   const { between, cards } = watch("partition-a", first);
   expect(between("14:14", "14:18.6")).toEqual([
     `no-writes | host-5 leads, but writes fail | ${SPLIT} host-5 can't commit entry 47. | 0 links`,
-    `no-writes | host-5 leads, but writes fail | The cluster has split. ${REFUSED} | 0 links`,
+    `no-writes | host-5 leads, but writes fail | The cluster has split. The votes of term 4 were split: nobody got 3. | 0 links`,
   ]);
 
   const twoLeaders = between("14:19.5", "14:37").map((text) =>
-    text.replace(/with 3 of 5 votes: it asked first in term 5|just now|under a minute ago/, "…"),
+    text.replace(/with 3 of 5 votes|just now|under a minute ago/, "…"),
   );
 
   expect([...new Set(twoLeaders)]).toEqual(
@@ -101,7 +102,7 @@ it("says that both leaders took writes, and after the repair that one was lost",
   expect(between("14:23", "14:37")).toEqual([expect.stringContaining(RIVALS)]);
   expect(between("14:39", "14:40")).toEqual([
     expect.stringContaining(
-      "The cut has healed. host-1 and host-5 are in reach of the others again.",
+      "The cut has healed. host-5 stepped down: host-3 answered with the newer term 5.",
     ),
   ]);
   expect(between("14:47", "15:00")).toEqual([

@@ -13,7 +13,12 @@ import {
   kindOf,
   type GapChanges,
 } from "#workbench/core/history/detect/incidents/index.ts";
-import { type ClusterNode, isTakingPart, leadersOf } from "#viewer/core/cluster/index.ts";
+import {
+  type ClusterNode,
+  type HigherTerm,
+  isTakingPart,
+  leadersOf,
+} from "#viewer/core/cluster/index.ts";
 import { isGapPassing } from "../incidents/cards/incident-cards.ts";
 import { lostWriteCards } from "../incidents/cards/lost-write-cards.ts";
 import { sessionElections } from "../slow-motion/index.ts";
@@ -39,7 +44,13 @@ export interface LastElection {
     readonly uuid: string;
     readonly how: keyof typeof LOSS_TEXTS;
     readonly transferredTo?: string | undefined;
+    readonly deposedBy?: HigherTerm;
   };
+}
+
+/** Whether the leader gave up its role while it was running and in sight. */
+export function hasSteppedDown({ how }: NonNullable<LastElection["lost"]>): boolean {
+  return how === "stepped down" || how === "was deposed";
 }
 
 /** How the present leader came to lead. It is undefined if the last winner no longer leads. */

@@ -376,7 +376,7 @@ it("keeps saying that the leader is cut off while the others vote", () => {
   expect(read(state())).toBe("n0 is cut off. n1 is asking for votes, and needs 2.");
   report("leader|isolated follower follower");
   report("leader|isolated candidate follower");
-  expect(read(state())).toBe("n0 is cut off. The members vote again, and a candidate needs 2.");
+  expect(read(state())).toBe("n0 is cut off. A candidate needs 2 votes.");
   report("leader|isolated leader follower");
   expect(read(state())).toMatch(pattern`^${winSource("n1")} just now\. .*n0 is cut off`);
 });

@@ -72,7 +72,7 @@ it("drops a sentence as soon as its candidate gives up", () => {
 
 it.each([
   [{}, "No answer came in time from d and e."],
-  [{ latencyMs: 9_000 }, "The members vote again, and a candidate needs 3."],
+  [{ latencyMs: 9_000 }, "A candidate needs 3 votes."],
 ])("misses only the answers to requests that have arrived: %o", (more, reason) => {
   const { stand, answer, pass, aboutVotes } = afterCrash();
   for (let round = 0; round < 2; round += 1) {
@@ -98,7 +98,7 @@ it("stops missing an answer once it has come", () => {
   expect(sentence()).not.toContain("No answer");
 });
 
-it("doesn't say that the members vote again once the last candidate has given up", () => {
+it("doesn't say what a candidate needs once the last candidate has given up", () => {
   const { stand, answer, pass, change, sentence } = afterCrash();
   for (let round = 0; round < 2; round += 1) {
     stand("b", { latencyMs: 9_000 });
@@ -106,7 +106,7 @@ it("doesn't say that the members vote again once the last candidate has given up
     pass(3_000);
   }
 
-  expect(sentence()).toContain("The members vote again");
+  expect(sentence()).toContain("A candidate needs");
   change("update", "b", "follower");
   pass(100);
   expect(sentence()).toBe(

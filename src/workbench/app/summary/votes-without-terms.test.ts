@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { replaysIn } from "#tests/support/app/exporter-runs.ts";
 import { plainExporter } from "#tests/support/app/told-sentences.ts";
+import { votesInView } from "#workbench/app/store/votes-in-view.ts";
 
 describe.each(["nothing", "nodes", "events"])("with terms on %s", (where) => {
   const ofNode = (term: number) => (where === "nodes" ? { raft: { term } } : {});
@@ -93,4 +94,24 @@ it("counts votes when the table of kinds is full", () => {
   event("c", "b", "VoteGranted");
   pass(1_000);
   expect(tallies()).toEqual(["2 of 5 votes"]);
+});
+
+it("shows the one vote that a follower's exporter reports, and no tally", () => {
+  const all = plainExporter(["leader", "current|follower", "follower", "follower", "follower"]);
+  const { event, change, ask, pass, tallies, page } = all;
+  const votes = () => votesInView(page.store.getState()).stances.votes;
+  for (let beats = 0; beats < 8; beats += 1) {
+    event("a", "b", "heartbeat");
+    pass(500);
+  }
+
+  change("update", "a", "inactive");
+  change("update", "c", "candidate");
+  ask("c", "b");
+  event("b", "c", "vote-granted");
+  change("update", "c", "leader");
+  pass(1_000);
+  expect([tallies(), votes()]).toEqual([[], [{ voter: "id-b", candidate: "id-c" }]]);
+  pass(7_500);
+  expect(votes()).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** What the summary and a screen reader say of the votes of a leader that has just won. */
 import { compareNames } from "#viewer/core/base/index.ts";
 import { isLearner, majorityOf } from "#viewer/core/cluster/index.ts";
-import { namesText } from "#workbench/core/history/detect/incidents/index.ts";
+import { losersText, namesText } from "#workbench/core/history/detect/incidents/index.ts";
 import type { AppState } from "../store/index.ts";
 import { votesInView } from "../store/votes-in-view.ts";
 import { shortLabel } from "../ui/controls/index.ts";
@@ -23,6 +23,13 @@ export function describeMajority(state: AppState, winner: string): string {
   );
   const isMajority = term !== undefined && counts.listed > 0 && length >= majorityOf(counts);
   return isMajority ? text.withVotes(length, counts.voters) : "";
+}
+
+/** Such as “d lost, with the vote of e.”, while the graph shows the winner's votes. */
+export function describeLosers(state: AppState, winner: string): string {
+  const { stances, rivals } = votesInView(state);
+  const nameOf = (uuid: string): string => shortLabel(state.cluster, uuid);
+  return losersText(rivals.get(winner) ?? [], stances.votes, nameOf);
 }
 
 /** Such as “c and d voted for b.” It is empty unless a leader has just won. */

@@ -53,4 +53,4 @@ export { beganWithClaimant } from "./kinds/leaderless.ts";
 export { settledAbsences } from "./settled-absences.ts";
 export type { LeaderLoss, LossRule, RoleEnd } from "./role-end.ts";
 export { quorumAsTold } from "./kinds/quorum.ts";
-export { handoverText, longWin, shortWin, winSentence } from "./win-text.ts";
+export { handoverText, longWin, losersText, shortWin, winSentence } from "./win-text.ts";

@@ -2,7 +2,8 @@
  * Words who won an election, for the page and the commands alike. The short form is in the present,
  * and names a step. The long form is in the past, and goes into a sentence.
  */
-import { plural } from "#viewer/core/base/index.ts";
+import { compareNames, plural } from "#viewer/core/base/index.ts";
+import type { NameOfUuid } from "./incident.ts";
 import { namesText } from "./phrases.ts";
 
 /** What is to be said of a win. All names are ready to display. */
@@ -32,7 +33,7 @@ export interface DetailedWin extends Win {
 /** The short form, such as “b leads term 3” or “b becomes leader, with the vote of c”. */
 export function shortWin(win: Win): string {
   const term = win.term === undefined ? "" : ` term ${win.term}`;
-  return `${win.winner} ${presentVerb(win)}${term}${votesText(win)}`;
+  return `${win.winner} ${presentVerb(win)}${term}${votesText(otherVoters(win))}`;
 }
 
 function presentVerb({ shownBy, isAgain, term }: Win): string {
@@ -52,7 +53,7 @@ export function longWin(win: DetailedWin): string {
   const after = took && `${inTerm || isAgain ? "," : ""} after ${took}`;
 
   // A template would keep its parts, which take four times the memory in a long history.
-  const details = [inTerm, after, votesText(win)].join("");
+  const details = [inTerm, after, votesText(otherVoters(win))].join("");
   return [winner, " ", pastVerb(win, details !== ""), details].join("");
 }
 
@@ -65,10 +66,28 @@ function pastVerb({ shownBy, isAgain, hasAsked }: DetailedWin, hasDetails: boole
   return `${asked}was elected${isAgain ? " again" : ""}`;
 }
 
-function votesText({ winner, voters = [] }: Win): string {
-  const others = voters.filter((voter) => voter !== winner);
-  if (others.length === 0) return "";
-  return `, with the ${plural(others.length, "vote", "votes")} of ${namesText(others)}`;
+function otherVoters({ winner, voters = [] }: Win): readonly string[] {
+  return voters.filter((voter) => voter !== winner);
+}
+
+function votesText(voters: readonly string[]): string {
+  if (voters.length === 0) return "";
+  return `, with the ${plural(voters.length, "vote", "votes")} of ${namesText(voters)}`;
+}
+
+/** A sentence for each of the winner's rivals: “d lost, with the vote of e.” Members go by uuids. */
+export function losersText(
+  rivals: readonly string[],
+  votes: readonly { readonly voter: string; readonly candidate: string }[],
+  nameOf: NameOfUuid,
+): string {
+  const describe = (uuid: string): string => {
+    const voters = votes.flatMap(({ voter, candidate }) =>
+      candidate === uuid ? nameOf(voter) : [],
+    );
+    return `${nameOf(uuid)} lost${votesText(voters.toSorted(compareNames))}.`;
+  };
+  return rivals.map(describe).join(" ");
 }
 
 /** The long form as a sentence of its own. */

@@ -10,6 +10,7 @@ import { groupBy, plural } from "#viewer/core/base/index.ts";
 import { LATE_REPORT_MS, followsLeader } from "#viewer/core/protocol/index.ts";
 import { type Beat, type Single, beatOf } from "./beats.ts";
 import type { Campaign } from "./campaigns.ts";
+import { findLosers } from "./losers.ts";
 import { type Phase, isAnswerTo } from "./phases.ts";
 import type { ReplayStep } from "./replay.ts";
 import {
@@ -153,7 +154,8 @@ function rankAnswer({
  * Tells the win with the winner's first calls. The picture has the members that follow it at once,
  * also if they report that after the win.
  */
-function tellWin(win: Single, { state, nameOf }: WordingContext): Beat {
+function tellWin(win: Single, context: WordingContext): Beat {
+  const { state, nameOf } = context;
   const { at, cluster, changes, tallies, explanation } = win.step;
   const winner = changes[0]?.node ?? "";
   const term = cluster.nodes.get(winner)?.raft?.term;
@@ -172,11 +174,12 @@ function tellWin(win: Single, { state, nameOf }: WordingContext): Beat {
   const came = `${listNames(late, nameOf)} voted for it too.`;
   const isTold = tally?.fraction !== undefined && tally.granted > 1;
   const whole = isTold && win.draft.campaign && state.tally(win.draft.campaign, late);
+  const voters = isTold ? (late.length > 0 ? came : "") : explanation;
 
   return beatOf(win, win, {
     cluster: { ...cluster, nodes },
     tallies: whole ? [whole] : tallies,
-    explanation: isTold ? (late.length > 0 ? came : "") : explanation,
+    explanation: `${voters} ${findLosers(win.draft, context).words}`.trim(),
     messages: win.draft.campaign ? state.firstCalls(winner, at) : [],
   });
 }

@@ -1,11 +1,11 @@
-/** Finds the stances of the instant in view, and who was the first to ask for votes. */
+/** Finds the stances of the instant in view. */
 import { storedValueOf } from "#viewer/core/clients/index.ts";
-import { type Cluster, type ClusterNode, isUnreachable } from "#viewer/core/cluster/index.ts";
+import type { Cluster, ClusterNode } from "#viewer/core/cluster/index.ts";
 import type { CastVote, Stances, VoteTally } from "#viewer/core/picture/overlays/index.ts";
 import type { Campaign } from "./campaigns.ts";
 import type { Reading } from "./read-campaigns.ts";
 import type { ChangeRecord, MessageRecord } from "./read-election.ts";
-import { findRefused, findVotes } from "./stances.ts";
+import { findRefused, findRivals, findVotes } from "./stances.ts";
 
 /**
  * `contenders` are the candidates and the new leaders. `sent` are votes that have left their voters,
@@ -21,10 +21,14 @@ export function findLiveStances(
   const standing = contenders.filter(({ role }) => role !== "pre-candidate");
   const terms = new Set(standing.map(({ raft }) => raft?.term));
 
-  // A vote for a loser stays beside those for the winner of its term.
+  // A vote for a loser stays beside those for the winner of its round.
+  const running = new Set(
+    watched.flatMap(({ campaign, isBeaten }) =>
+      isBeaten ? [] : [campaign, ...findRivals(campaign, campaigns)],
+    ),
+  );
   const isInView = (campaign: Campaign): boolean =>
-    (campaign.term !== undefined && terms.has(campaign.term)) ||
-    watched.some((each) => each.campaign === campaign && !each.isBeaten);
+    (campaign.term !== undefined && terms.has(campaign.term)) || running.has(campaign);
   const replies = [
     ...campaigns
       .filter(({ isPreVote }) => !isPreVote)
@@ -64,33 +68,4 @@ function withValue(vote: CastVote, { nodes }: Cluster, changes: readonly ChangeR
   )?.before;
   const hasNewValue = voter && then && storedValueOf(voter) !== storedValueOf(then);
   return hasNewValue ? { ...vote, hasNewValue } : vote;
-}
-
-/**
- * Whether the campaign is known to be the first of its term. Only a stream that shows the role and
- * the term of every running member can tell, and only if nobody else was seen to stand in it.
- */
-export function isFirstInTerm(
-  { node, term, isPreVote }: Campaign,
-  { nodes, origin }: Cluster,
-  { campaigns, changes }: Reading,
-): boolean {
-  if (term === undefined || isPreVote || origin?.witnesses !== undefined) return false;
-  if (![...nodes.values()].every(isInFullView)) return false;
-
-  // A member that has gone on to a later term may have stood in this one long ago.
-  const reports = [...nodes.values(), ...changes.flatMap(({ before }) => before ?? [])];
-  const mayHaveStood = ({ uuid, role, raft: { term: own = 0 } = {} }: ClusterNode): boolean =>
-    uuid !== node && (own > term || (own === term && role === "candidate"));
-  const hasRival =
-    reports.some(mayHaveStood) ||
-    campaigns.some((its) => its.node !== node && its.term === term && !its.isPreVote);
-  return !hasRival;
-}
-
-/** A member that one daemon lists as inactive may well be running. */
-function isInFullView(node: ClusterNode): boolean {
-  if (node.view !== undefined || node.isStale || isUnreachable(node)) return false;
-  const isKnown = node.role !== "unknown" && node.hearsay === undefined;
-  return node.isInactive || (isKnown && node.raft?.term !== undefined);
 }

@@ -35,6 +35,7 @@ import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import type { Election } from "../../explain/index.ts";
 import { foldPhase } from "./folded-steps.ts";
 import { type Round, judgeRound, withRounds } from "./joined-failures.ts";
+import { findLosers } from "./losers.ts";
 import { describeAbsence, tellNews } from "./news.ts";
 import { findPhases } from "./phases.ts";
 import { ElectionState } from "./election-state.ts";
@@ -279,6 +280,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
     requests: answers.flatMap(({ request }) => request ?? []),
     ...(refusals.length > 0 && { refusals }),
     tallies: context.state.tallies,
+    ...(kind === "win" && { losingVotes: findLosers(draft, context).votes }),
     ...describeStep(draft, context),
   };
 }

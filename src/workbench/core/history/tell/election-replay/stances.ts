@@ -12,10 +12,13 @@ import type {
   VoteTally,
 } from "#viewer/core/picture/overlays/index.ts";
 import { followsLeader } from "#viewer/core/protocol/index.ts";
+import type { Campaign } from "./campaigns.ts";
+import type { ReplayStep } from "./replay.ts";
+import { findRounds } from "./rounds.ts";
 
 /** A vote that a reply has granted. It is no pre-vote. */
 interface Grant extends CastVote {
-  readonly term: number | undefined;
+  readonly term?: number | undefined;
 }
 
 /**
@@ -42,6 +45,12 @@ export function findVotes(
   });
 }
 
+/** The other campaigns that compete for the same votes. */
+export function findRivals(own: Campaign, all: readonly Campaign[]): readonly Campaign[] {
+  const round = findRounds(all).find((each) => each.includes(own)) ?? [];
+  return round.filter(({ node, skipsOwnVote }) => node !== own.node && !skipsOwnVote);
+}
+
 /** The voter as its grant shows it. A grant in a later term proves that it follows in that term. */
 export function afterGrant(voter: ClusterNode, term: number, votedFor: string): ClusterNode {
   if (voter.isInactive || (voter.raft?.term ?? Infinity) >= term) return voter;
@@ -62,7 +71,8 @@ export function findRefused({ nodes }: Cluster, tallies: readonly VoteTally[]): 
  * The stances at a step of slow motion. Reports of votes count only if the step has no tally, since
  * a report may be drawn before the step that tells its vote.
  */
-export function findStancesOfStep({ cluster, tallies, changes, kind, write }: ShownStep): Stances {
+export function findStancesOfStep(step: ShownStep & Pick<ReplayStep, "losingVotes">): Stances {
+  const { cluster, tallies, changes, kind, write, losingVotes = [] } = step;
   if (kind === "write" || write !== undefined) return { votes: [], out: [] };
   const { nodes } = cluster;
 
@@ -79,7 +89,11 @@ export function findStancesOfStep({ cluster, tallies, changes, kind, write }: Sh
   );
 
   return {
-    votes: findVotes(cluster, grants, new Set(winners.map(({ raft }) => raft?.term))),
+    votes: findVotes(
+      cluster,
+      [...losingVotes, ...grants],
+      new Set(winners.map(({ raft }) => raft?.term)),
+    ),
     out: findRefused(cluster, tallies),
   };
 }

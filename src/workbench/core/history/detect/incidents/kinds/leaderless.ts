@@ -116,7 +116,8 @@ function electionText(
     const isAgain = winner === lost?.uuid;
     if (wasElected(incident)) {
       const hasAsked = candidacies.some(({ uuid }) => uuid === winner);
-      return omitsWin ? "" : winSentence({ winner: nameOf(winner), isAgain, hasAsked, rounds });
+      const win = winSentence({ winner: nameOf(winner), isAgain, hasAsked, rounds });
+      return omitsWin ? "" : `${win}${rivalsText(incident, nameOf)}`;
     }
 
     return isAgain
@@ -143,6 +144,17 @@ function electionText(
   // If only one node reports this, say so: the others may have a leader that it hasn't heard of.
   const nothing = exporter === undefined ? "Nothing" : `As ${nameOf(exporter)} sees it, nothing`;
   return `${nothing} can be committed until there is a new one.${tried}${up}`;
+}
+
+/** Names the others that stood in the only round. A pre-candidate doesn't have the winner's term. */
+function rivalsText(
+  { candidacies, winner, rounds }: LeaderlessIncident,
+  nameOf: NameOfUuid,
+): string {
+  const own = candidacies.findLast(({ uuid }) => uuid === winner);
+  const rivals = candidacies.filter(({ uuid, term }) => uuid !== winner && term === own?.term);
+  const names = [...new Set(rivals.map(({ uuid }) => nameOf(uuid)))];
+  return own && rounds === 1 && names.length > 0 ? ` ${namesText(names)} stood too.` : "";
 }
 
 function steps(incident: LeaderlessIncident, nameOf: NameOfUuid): readonly RankedStep[] {
