@@ -137,6 +137,18 @@ it.each([
   expect(sentence()).toBe(`No winner yet. ${reason}`);
 });
 
+it("counts the vote of a member that has gone down since", () => {
+  const { stand, answer, change, pass, sentence } = afterCrash();
+  stand("b");
+  answer("cd", "b", "granted");
+  answer("e", "b", "refused");
+  change("update", "a", "follower");
+  answer("a", "b", "refused");
+  change("update", "d", "inactive");
+  pass(3_500);
+  expect(sentence()).toContain("b is asking for votes");
+});
+
 it("says why nobody can win without a majority", () => {
   const { stand, answer, pass, change, aboutVotes } = afterCrash();
   for (const name of "de") change("update", name, "inactive");
