@@ -5,6 +5,12 @@ import type { Sent } from "./wire.ts";
 
 type Event = Extract<Sent, { details: string }>;
 
+interface Campaign {
+  readonly at: number;
+  readonly candidate: string;
+  readonly voters: readonly string[];
+}
+
 /** Times are milliseconds after the story began, and infinite for what never happens. */
 export class Script {
   readonly members: readonly string[];
@@ -18,6 +24,8 @@ export class Script {
   /** When the viewer comes. */
   readonly cameAt: number;
   readonly endAt: number;
+  /** Each candidacy, with the members that vote for it, whether or not the exporter reports that. */
+  readonly campaigns: Campaign[] = [];
   /** In no particular order. */
   sent: Sent[] = [];
   readonly #habits: Habits;
@@ -145,6 +153,9 @@ export class Script {
 
   #campaign(at: number, candidate: string): void {
     const { spelling, votes, traffic, current } = this.#habits;
+    const voters = this.members.filter((each) => this.#runs(each, at));
+    this.campaigns.push({ at, candidate, voters });
+
     if (this.#habits.candidate === "listed") this.#list(at, candidate, "candidate");
     if (votes === "omitted") return;
     const [, request, vote = this.#replyTo(request)] = NAMES[spelling]!;

@@ -95,6 +95,9 @@ export function play(lecture: Lecture): PlayedLecture {
   return { truth, writes, losses, delayMs: source.delayMs, viewers };
 }
 
-function messageOf({ at, message: { from, to, type } }: Passage): TrueMessage {
-  return { at, source: nameOf(from), target: nameOf(to), isReply: type.endsWith("-reply") };
+function messageOf({ at, way, message }: Passage): TrueMessage {
+  const { from, to, type } = message;
+  const ends = { source: nameOf(from), target: nameOf(to) };
+  const arrival = way === "received" && { arrived: message };
+  return { at, ...ends, isReply: type.endsWith("-reply"), ...arrival };
 }

@@ -8,6 +8,7 @@ import {
 import {
   type LogEntry,
   type NodeChange,
+  type RaftMessage,
   type RaftNode,
   entriesBetween,
   lastIndex,
@@ -77,6 +78,8 @@ export interface TrueMessage {
   readonly source: string;
   readonly target: string;
   readonly isReply: boolean;
+  /** The message itself, if this is its arrival. */
+  readonly arrived?: RaftMessage;
 }
 
 export interface TrueFault {
