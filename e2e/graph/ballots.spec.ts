@@ -25,6 +25,7 @@ const tableOf = (page: Page) => page.getByRole("table", { name: "Who voted for w
 test.beforeEach(async ({ raftglass, exporter, clock }) => {
   exporter.greeting = [votes.calm()];
   await raftglass.showAtRest(exporter.address);
+  await raftglass.page.getByRole("button", { name: "Fold the panel" }).click();
   await clock.stop();
 });
 
