@@ -1,7 +1,7 @@
 /** Shares a lesson's step, a lecture or a run: as a link, a frame, one HTML file or a recording. */
 import { type ReactNode, useState } from "react";
 import { runTextForStudents } from "#classroom/core/simulation/index.ts";
-import { withEachRun, withRun } from "#workbench/app/browser/links.ts";
+import { withEachRun, withRun } from "#workbench/app/browser/run-links.ts";
 import {
   addressOfFrame,
   localPrefixOf,

@@ -11,7 +11,7 @@ import {
 } from "#classroom/core/exercises/index.ts";
 import { type Microseconds, decodeRun } from "#classroom/core/simulation/index.ts";
 import { setHash } from "#workbench/app/browser/index.ts";
-import { withRun } from "#workbench/app/browser/links.ts";
+import { withRun } from "#workbench/app/browser/run-links.ts";
 import { Button, IconButton } from "#workbench/app/ui/controls/index.ts";
 import { CopyButton } from "#workbench/app/ui/CopyButton.tsx";
 import { usePage, useAppStore } from "#workbench/app/ui/page/index.ts";

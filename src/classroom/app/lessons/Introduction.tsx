@@ -3,7 +3,7 @@ import { useState } from "react";
 import { isFramed } from "#viewer/app/input/focus.ts";
 import type { LessonPlace } from "#workbench/app/store/index.ts";
 import { readAddress } from "#workbench/app/browser/index.ts";
-import { LESSON_KEYS } from "#workbench/app/keys/keys.ts";
+import { LESSON_KEYS } from "#workbench/app/keys/later-keys.ts";
 import type { Point } from "#viewer/core/base/index.ts";
 import type { NodeStatus } from "#viewer/core/cluster/index.ts";
 import { Button } from "#workbench/app/ui/controls/index.ts";

@@ -2,7 +2,7 @@
 import type { Instant } from "#viewer/core/base/index.ts";
 import type { TestRun } from "#classroom/core/own-raft/index.ts";
 import { hasModifier } from "#viewer/app/input/key-press.ts";
-import { OWN_RAFT_KEYS } from "#workbench/app/keys/keys.ts";
+import { OWN_RAFT_KEYS } from "#workbench/app/keys/later-keys.ts";
 import { needsOperatorView, passKeyOn } from "#workbench/app/keys/pass-key-on.ts";
 import { useKeys, usePage } from "#workbench/app/ui/page/index.ts";
 import { useTimeControls } from "#workbench/app/timeline/transport/time-controls.ts";

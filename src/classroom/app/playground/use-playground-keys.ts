@@ -3,7 +3,8 @@
  */
 import { hasModifier } from "#viewer/app/input/key-press.ts";
 import { actionOf } from "#viewer/app/input/key-table.ts";
-import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "#workbench/app/keys/keys.ts";
+import { TIMELINE_KEYS } from "#workbench/app/keys/keys.ts";
+import { PLAYGROUND_KEYS } from "#workbench/app/keys/later-keys.ts";
 import { needsOperatorView, passKeyOn } from "#workbench/app/keys/pass-key-on.ts";
 import { hasSelection } from "#workbench/app/store/index.ts";
 import { TEXT_FIELDS, useKeys, usePage } from "#workbench/app/ui/page/index.ts";

@@ -85,7 +85,8 @@ export {
   numberOf,
   positionOf,
 } from "./raft-fields.ts";
-export { RaftFields, isBehind } from "./log-fields.ts";
+export { RaftFields } from "./log-fields.ts";
+export { isBehind } from "./raft-fields.ts";
 export type {
   DemoAction,
   DemoChoices,

@@ -8,11 +8,6 @@ import {
   positionOf,
 } from "./raft-fields.ts";
 
-/** True if a log that ends with `a` is less up-to-date than one that ends with `b` (§5.4.1). */
-export function isBehind(a: LogPosition, b: LogPosition): boolean {
-  return a.term < b.term || (a.term === b.term && a.index < b.index);
-}
-
 export class RaftFields extends ElectionFields {
   #entries: readonly LogPosition[] | undefined;
   #corners: readonly LogPosition[] | undefined;

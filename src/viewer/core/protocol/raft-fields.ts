@@ -197,3 +197,8 @@ export class ElectionFields {
     return word === false || word === "false" ? false : undefined;
   }
 }
+
+/** True if a log that ends with `a` is less up-to-date than one that ends with `b` (§5.4.1). */
+export function isBehind(a: LogPosition, b: LogPosition): boolean {
+  return a.term < b.term || (a.term === b.term && a.index < b.index);
+}

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { asksForRecording, readAddress, withSource } from "./page-address.ts";
-import { addressOfLecture, runInLink, withRun } from "./links.ts";
+import { addressOfLecture, runInLink, withRun } from "./run-links.ts";
 
 const PAGE = "http://127.0.0.1:10101/";
 const OTHER = "ws://raft.example:10100/";

@@ -4,20 +4,22 @@ import {
   CLICKER_KEYS,
   GRAPH_KEYS,
   PAGE_KEYS,
-  COMPARISON_KEYS,
-  COMPARISON_SEEK_KEYS,
   DEMO_KEYS,
-  SEQUENCE_KEYS,
-  LESSON_KEYS,
   LOG_KEYS,
-  OWN_RAFT_KEYS,
-  PLAYGROUND_KEYS,
   SIMULATION_KEYS,
   SEEK_KEYS,
   SLOW_MOTION_KEYS,
   TIMELINE_KEYS,
   PLAYBACK_KEYS,
 } from "../keys/keys.ts";
+import {
+  COMPARISON_KEYS,
+  COMPARISON_SEEK_KEYS,
+  SEQUENCE_KEYS,
+  LESSON_KEYS,
+  OWN_RAFT_KEYS,
+  PLAYGROUND_KEYS,
+} from "../keys/later-keys.ts";
 import { helpText } from "./help.text.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 

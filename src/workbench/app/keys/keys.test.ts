@@ -1,8 +1,10 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { KeyTable } from "#viewer/app/input/key-table.ts";
-import * as allTables from "./keys.ts";
+import * as keys from "./keys.ts";
+import * as laterKeys from "./later-keys.ts";
 
+const { SKIP: _skip, TENTHS: _tenths, ...allTables } = { ...keys, ...laterKeys };
 const { PAGE_KEYS, ...partTables } = allTables;
 const { GRAPH_KEYS, SEQUENCE_KEYS, PLAYBACK_KEYS } = partTables;
 

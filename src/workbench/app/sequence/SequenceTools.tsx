@@ -4,7 +4,7 @@ import { MAX_SEARCH_LENGTH } from "#workbench/core/picture/sequence/index.ts";
 import { captureText } from "../capture/capture.text.ts";
 import { download, mayHoldBackFiles } from "../capture/file-output.ts";
 import { shortcutOf } from "#viewer/app/input/key-table.ts";
-import { SEQUENCE_KEYS } from "../keys/keys.ts";
+import { SEQUENCE_KEYS } from "../keys/later-keys.ts";
 import { sequenceKeyText, sequenceText } from "./sequence.text.ts";
 import { MenuButton } from "../ui/MenuButton.tsx";
 import type { MenuGroup } from "../ui/MenuList.tsx";

@@ -2,7 +2,7 @@
 import { type Point, clamp } from "#viewer/core/base/index.ts";
 import { type PointerIntents, listenToPointer } from "#viewer/app/graph/index.ts";
 import { bindKeys } from "#viewer/app/input/key-table.ts";
-import { SEQUENCE_KEYS } from "../keys/keys.ts";
+import { SEQUENCE_KEYS } from "../keys/later-keys.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import type { SequenceTarget } from "./canvas/index.ts";
 import type { createSequenceViewStore } from "./view-state.ts";

@@ -10,7 +10,7 @@ import { copyLater } from "./copy-later.ts";
 import { usePage, useAppStore, useKeyedValue, useSampled } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { withParameters } from "../browser/index.ts";
-import { withEachRun, withRun } from "../browser/links.ts";
+import { withEachRun, withRun } from "../browser/run-links.ts";
 import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { type TextChoice, forOthers } from "./for-others.ts";
 import type { ShareInput } from "./save-files.ts";

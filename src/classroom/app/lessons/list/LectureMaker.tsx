@@ -6,7 +6,7 @@ import { instant } from "#viewer/core/base/index.ts";
 import { LESSONS } from "#classroom/core/lessons/index.ts";
 import { decodeRun, inMilliseconds } from "#classroom/core/simulation/index.ts";
 import { createStoredValue } from "#workbench/app/browser/index.ts";
-import { type LectureItem, addressOfLecture, runInLink } from "#workbench/app/browser/links.ts";
+import { type LectureItem, addressOfLecture, runInLink } from "#workbench/app/browser/run-links.ts";
 import { Button } from "#workbench/app/ui/controls/index.ts";
 import { CopyButton } from "#workbench/app/ui/CopyButton.tsx";
 import { usePage } from "#workbench/app/ui/page/index.ts";

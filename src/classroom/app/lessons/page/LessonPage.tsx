@@ -1,7 +1,7 @@
 /** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
 import { type TouchEvent, useRef, useState } from "react";
 import { readAddress } from "#workbench/app/browser/index.ts";
-import { LESSON_KEYS } from "#workbench/app/keys/keys.ts";
+import { LESSON_KEYS } from "#workbench/app/keys/later-keys.ts";
 import { Button } from "#workbench/app/ui/controls/index.ts";
 import { useAppStore, useStepKeys } from "#workbench/app/ui/page/index.ts";
 import { useMediaQuery } from "#workbench/app/ui/use-media-query.ts";

@@ -6,7 +6,7 @@ import {
   type Microseconds,
   captionLine,
 } from "#classroom/core/simulation/index.ts";
-import { addressOfRun } from "#workbench/app/browser/links.ts";
+import { addressOfRun } from "#workbench/app/browser/run-links.ts";
 import { Button } from "#workbench/app/ui/controls/index.ts";
 import { usePage, useAppStore } from "#workbench/app/ui/page/index.ts";
 import type { AppStore } from "#workbench/app/store/index.ts";

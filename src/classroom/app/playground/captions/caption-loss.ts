@@ -6,7 +6,7 @@ import * as v from "valibot";
 import { type StoreApi, createStore } from "zustand/vanilla";
 import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { keepForBack, readNote, writeNote } from "#workbench/app/browser/index.ts";
-import { setLectureRun, withLectureRun, withRun } from "#workbench/app/browser/links.ts";
+import { setLectureRun, withLectureRun, withRun } from "#workbench/app/browser/run-links.ts";
 import type { AppState, AppStore } from "#workbench/app/store/index.ts";
 import { type SimulationView, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { playground } from "../playground-state.ts";

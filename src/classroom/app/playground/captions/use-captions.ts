@@ -4,8 +4,8 @@
  */
 import { useEffect } from "react";
 import { readAddress } from "#workbench/app/browser/index.ts";
-import { LESSON_KEYS } from "#workbench/app/keys/keys.ts";
-import { setLectureRun } from "#workbench/app/browser/links.ts";
+import { LESSON_KEYS } from "#workbench/app/keys/later-keys.ts";
+import { setLectureRun } from "#workbench/app/browser/run-links.ts";
 import { usePage, useAppStore, useStepKeys } from "#workbench/app/ui/page/index.ts";
 import type { AppState, AppStore, LessonPlace } from "#workbench/app/store/index.ts";
 import { type ProjectorView, finishedStep } from "../../lessons/index.ts";

@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from "react";
 import { moveFocus } from "#viewer/app/input/focus.ts";
-import { LESSON_KEYS } from "#workbench/app/keys/keys.ts";
+import { LESSON_KEYS } from "#workbench/app/keys/later-keys.ts";
 import type { Point } from "#viewer/core/base/index.ts";
 import { forgetOperatorView } from "#workbench/app/browser/index.ts";
 import { listenToNodeMenu } from "#workbench/app/graph/node-menu-gestures.ts";

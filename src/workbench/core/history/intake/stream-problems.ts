@@ -1,31 +1,20 @@
 /** The one list of a stream's problems: its findings, and what its members' states say outright. */
 import {
   type StreamFinding,
-  type Program,
   type Setup,
   UNWATCHED,
   changeBetween,
   changeBy,
   streamProblemOf,
 } from "../../problems/index.ts";
-import { assessHealth } from "../../stream/analysis/index.ts";
 import {
   type Cluster,
   type ClusterNode,
-  type YesNoUnknown,
   followedAmong,
   leadersOf,
-  isCutOff,
-  isLearner,
   isSingleExporter,
-  isTakingPart,
 } from "#viewer/core/cluster/index.ts";
-import {
-  type Problem,
-  type ReportedProblem,
-  habitsOf,
-  originTraits,
-} from "#viewer/core/protocol/index.ts";
+import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { EventLogHistory } from "./event-log-history.ts";
 import {
   type Absence,
@@ -39,55 +28,6 @@ import { FINDING_DEFAULTS } from "../detect/findings/findings.ts";
 import { withoutDuplicateProblems } from "../explain/index.ts";
 import type { StreamFindings } from "./stream-findings.ts";
 import { findCommitter } from "../../stream/partitions/index.ts";
-
-/** The systems that a bridge can name as its `origin.kind`. */
-const PROGRAMS = ["etcd", "nats", "rabbitmq"] as const;
-
-function programOf({ origin }: Cluster): Program | undefined {
-  return PROGRAMS.find((kind) => kind === origin?.kind && originTraits(origin).isBridge);
-}
-
-/** Collects what is needed to put a finding into words: names, leaders, voters and addresses. */
-export function problemSetupOf(
-  cluster: Cluster,
-  nameOf: Setup["nameOf"],
-  time: Setup["time"],
-): Setup {
-  const { nodes, counts, origin } = cluster;
-  const program = programOf(cluster);
-  const { process } = habitsOf(origin);
-
-  return {
-    program,
-    knowsCuts: originTraits(origin).knowsCuts,
-    ...(process && { process }),
-    members: [...nodes.keys()],
-    leaders: assessHealth(cluster, []).leaders.map(({ uuid }) => uuid),
-    voters: counts.listed > 0 ? counts.voters : undefined,
-    nameOf,
-    isLearner: (uuid) => isLearner(nodes.get(uuid) ?? { flags: [] }),
-    runs: (uuid) => runs(nodes.get(uuid)),
-    lacksLog: () => false,
-    // A bridge gives the addresses for clients, not those for peers.
-    settingsOf: (uuid) => (program ? {} : { peerAddress: nodes.get(uuid)?.addr ?? "" }),
-    time,
-  };
-}
-
-/** Whether the member's process runs. One that is cut off does, although it takes no part. */
-function runs(node: ClusterNode | undefined): YesNoUnknown {
-  if (node === undefined) return "no";
-  return isCutOff(node) ? "yes" : isTakingPart(node);
-}
-
-/** Gives a finding its words, and keeps how sure its end is. */
-export function observedProblemOf(finding: StreamFinding, setup: Setup): ReportedProblem {
-  const { ended } = finding;
-  const end =
-    ended &&
-    (ended.earliest === -Infinity ? ({ endedUnseen: true } as const) : ({ cutOff: true } as const));
-  return { ...streamProblemOf(finding, setup), ...end, isObserved: true };
-}
 
 export function streamProblems(
   findings: StreamFindings,
