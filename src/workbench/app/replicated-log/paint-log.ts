@@ -1,17 +1,33 @@
 /** Paints the replicated log into an exported image, to the right of the graph. */
-import type { Point, Size } from "#viewer/core/base/index.ts";
-import type { Pen, TextLook } from "#viewer/core/picture/pen/pen.ts";
-import { paintStatusIcon } from "#viewer/core/picture/pen/symbols.ts";
+import type { Size } from "#viewer/core/base/index.ts";
+import type { Pen } from "#viewer/core/picture/pen/pen.ts";
 import { textWidth } from "#viewer/core/picture/scene/index.ts";
 import {
   type ColorTerms,
   ENTRY_FILL,
-  PALETTES,
   type Palette,
   TERM_TINT,
   type ThemeName,
   termColor,
 } from "#viewer/core/picture/theme/index.ts";
+import {
+  type Box,
+  DASH,
+  FOOT,
+  GAP,
+  HEADING_RISE,
+  LEFT,
+  PANE_WIDTH,
+  PanePainter,
+  RIGHT,
+  TITLE_Y,
+  TOP,
+  TWO_LINES,
+  cellBox,
+  cutToWidth,
+  firstRow,
+  outline,
+} from "../share/pane-painter.ts";
 import { type CellLook, serialTag } from "../ui/log-grid/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { type BarRow, MIN_LABELLED_GAP } from "./bars-picture.ts";
@@ -20,20 +36,9 @@ import { COLUMNS, headingOf } from "./columns.ts";
 import type { LogInView } from "./log-in-view.ts";
 import { logText as text } from "./replicated-log.text.ts";
 
-export const LOG_WIDTH = 520;
-const LEFT = 16;
-const RIGHT = LOG_WIDTH - 24;
-const TOP = 76;
-/** The height reserved for the caption and the legend, in pixels. */
-const FOOT = 90;
-const GAP = 10;
 const BRACE = 40;
-/** The least height of a cell that shows the entry's name below its term. */
-const TWO_LINES = 34;
 const NAME_SIZE = 11;
-const DASH = [6, 4];
 
-type Box = Point & Size;
 /** The page explains a coming entry under the pointer, which an image can't. */
 type LegendName = LogInView["legend"][number] | "coming";
 
@@ -44,111 +49,89 @@ export function paintLog(
   theme: ThemeName,
   colorTerms: ColorTerms | undefined,
 ): void {
-  pen.group({ x: graph.width, y: 0, name: "replicated-log" }, () => {
-    pen.rect({ x: 0, y: 0, width: LOG_WIDTH, height: graph.height }, PALETTES[theme].background);
-    new LogPainter(pen, theme, colorTerms).paint(log, graph.height);
-  });
+  const pane = new PanePainter(pen, theme);
+  pane.frame(graph, "replicated-log", pageText.replicatedLog, () =>
+    new LogPainter(pane, colorTerms).paint(log, graph.height),
+  );
 }
 
 class LogPainter {
+  readonly #pane: PanePainter;
   readonly #pen: Pen;
-  readonly #theme: ThemeName;
   readonly #colors: Palette;
   readonly #colorTerms: ColorTerms | undefined;
 
-  constructor(pen: Pen, theme: ThemeName, colorTerms: ColorTerms | undefined) {
-    this.#pen = pen;
-    this.#theme = theme;
-    this.#colors = PALETTES[theme];
+  constructor(pane: PanePainter, colorTerms: ColorTerms | undefined) {
+    this.#pane = pane;
+    this.#pen = pane.pen;
+    this.#colors = pane.colors;
     this.#colorTerms = colorTerms;
   }
 
   paint(log: LogInView | undefined, height: number): void {
-    const { ink, alarm } = this.#colors;
-    const bold = { size: 16, weight: 600, color: ink };
-    this.#write(pageText.replicatedLog, LEFT, 28, bold);
-    if (log === undefined) return this.#write(text.nothing, LEFT, TOP);
+    if (log === undefined) return this.#pane.write(text.nothing, LEFT, TOP);
 
-    this.#write(log.numbers, RIGHT, 28, { anchor: "end" });
-    const x = LEFT + 44 + Math.max(50, ...log.rows.map(({ name }) => textWidth(name, 16, true)));
+    this.#pane.write(log.numbers, RIGHT, TITLE_Y, { anchor: "end" });
     const braces = log.rows.filter((row) => "endsSide" in row).length;
-    const pitch = Math.min(58, (height - TOP - FOOT - braces * BRACE) / log.rows.length);
-    const box = { x, y: TOP, width: RIGHT - x, height: pitch - GAP };
+    const box = firstRow(log.rows, height - FOOT - braces * BRACE);
     this.#headings(log, box);
 
     for (const row of log.rows) {
-      const middle = box.y + box.height / 2;
-      if (row.isAfterCut) {
-        this.#pen.path(`M${LEFT} ${box.y - GAP / 2}H${RIGHT}`, {
-          stroke: alarm,
-          width: 3,
-          dash: DASH,
-        });
-      }
-
-      paintStatusIcon(this.#pen, row.status, { x: LEFT + 10, y: middle, scale: 1 }, this.#theme);
-      this.#write(row.name, LEFT + 28, middle, bold);
-
+      this.#pane.member(row, box);
       if ("cells" in row) {
         this.#cells(row, box);
       } else if (log.type === "bars") {
         this.#bar(row, log.zero, box);
       }
 
-      box.y += pitch + ("endsSide" in row ? BRACE : 0);
+      box.y += box.height + GAP + ("endsSide" in row ? BRACE : 0);
     }
 
     if (log.caption) {
       // An image has one line for the caption, so details that don't fit are left out.
       const { lead, rest } = log.caption;
       const whole = `${lead} ${rest}`;
-      const words = LEFT + textWidth(whole, bold.size) <= LOG_WIDTH ? whole : lead;
-      this.#write(words, LEFT, box.y + 14, { ...bold, weight: 400 });
+      const words = LEFT + textWidth(whole, 16) <= PANE_WIDTH ? whole : lead;
+      this.#pane.write(words, LEFT, box.y + 14, { size: 16, weight: 400, color: this.#colors.ink });
     }
 
-    this.#write(log.note, LEFT, box.y + 38);
+    this.#pane.write(log.note, LEFT, box.y + 38);
     this.#legend(
       [...log.legend, "coming" as const].filter((name) => isDrawn(name, log)),
       height - 38,
     );
   }
 
-  #write(words: string, x: number, y: number, look: Partial<TextLook> = {}): void {
-    this.#pen.text(words, x, y, { size: 14, color: this.#colors.muted, isCentered: true, ...look });
-  }
-
   #headings(log: LogInView, row: Box): void {
-    const y = row.y - 16;
-    this.#write(log.type === "bars" ? text.behindBy : text.index, LEFT, y);
+    const y = row.y - HEADING_RISE;
+    this.#pane.write(log.type === "bars" ? text.behindBy : text.index, LEFT, y);
 
     if (log.type === "bars") {
       for (const tick of log.ticks) {
-        this.#write(tick.text, row.x + tick.at * row.width, y, { anchor: "middle" });
+        this.#pane.write(tick.text, row.x + tick.at * row.width, y, { anchor: "middle" });
       }
       return;
     }
 
     for (const [at, heading] of log.columns.map(headingOf).entries()) {
-      const { x, width } = cellBox(row, at);
-      this.#write(heading, x + width / 2, y, {
-        anchor: "middle",
-        size: Math.min(14, (1.65 * width) / heading.length),
-      });
+      this.#pane.heading(heading, cellBox(row, at, COLUMNS));
     }
   }
 
   #cells({ cells, behind, brace }: CellsPicture["rows"][number], row: Box): void {
-    for (const [at, cell] of cells.entries()) this.#cell(drawnCell(cell, behind), cellBox(row, at));
-    if (behind !== undefined) this.#write(behind, row.x + 8, row.y + row.height / 2);
+    for (const [at, cell] of cells.entries()) {
+      this.#cell(drawnCell(cell, behind), cellBox(row, at, COLUMNS));
+    }
+    if (behind !== undefined) this.#pane.write(behind, row.x + 8, row.y + row.height / 2);
     if (brace === undefined) return;
 
     const color = brace.kind === "committed" ? this.#colors.good : this.#colors.alarm;
-    const from = cellBox(row, brace.from).x;
-    const to = cellBox(row, brace.to + 1).x - GAP;
+    const from = cellBox(row, brace.from, COLUMNS).x;
+    const to = cellBox(row, brace.to + 1, COLUMNS).x - GAP;
     const y = row.y + row.height + 6;
     const words = `${text.braces[brace.kind].lead} ${text.braces[brace.kind].rest}`;
     this.#pen.path(`M${from} ${y}v6H${to}v-6`, { stroke: color, width: 2 });
-    this.#write(words, Math.min(from, RIGHT - textWidth(words, 14)), y + 20, { color });
+    this.#pane.write(words, Math.min(from, RIGHT - textWidth(words, 14)), y + 20, { color });
   }
 
   #cell(cell: Cell, box: Box): void {
@@ -172,14 +155,14 @@ class LogPainter {
       const look = { color: ink, weight: term === undefined || cell.isFaded ? 400 : 600 };
       const name = box.height < TWO_LINES ? undefined : cell.name;
 
-      this.#write(String(term ?? "?"), x, name === undefined ? y : y - 7, {
+      this.#pane.write(String(term ?? "?"), x, name === undefined ? y : y - 7, {
         ...look,
         anchor: "middle",
         size: name === undefined ? Math.min(22, 0.7 * box.height) : 18,
       });
 
       if (name !== undefined) {
-        this.#write(cutToWidth(name, box.width - 4), x, y + 10, {
+        this.#pane.write(cutToWidth(name, { size: NAME_SIZE }, box.width - 4), x, y + 10, {
           color: look.color,
           anchor: "middle",
           size: NAME_SIZE,
@@ -197,7 +180,7 @@ class LogPainter {
   #entry({ state, term, colorTerm, isFaded }: CellLook, box: Box): void {
     const { edge, surface } = this.#colors;
     const fill = term === undefined ? edge : termColor(colorTerm ?? term, this.#colorTerms);
-    const fillAlpha = isFaded ? TERM_TINT : ENTRY_FILL[this.#theme];
+    const fillAlpha = isFaded ? TERM_TINT : ENTRY_FILL[this.#pane.theme];
     const shape = outline(box, 1);
     if (state === "committed") {
       this.#pen.path(shape, { fill, fillAlpha });
@@ -214,14 +197,18 @@ class LogPainter {
   #serial(tag: string, x: number, y: number): void {
     const { ink, surface } = this.#colors;
     this.#pen.rect({ x, y, width: textWidth(tag, NAME_SIZE, true) + 4, height: 13 }, ink, 1, 3);
-    this.#write(tag, x + 2, y + 6, { color: surface, weight: 600, size: NAME_SIZE });
+    this.#pane.write(tag, x + 2, y + 6, { color: surface, weight: 600, size: NAME_SIZE });
   }
 
   #badge(term: number, x: number, y: number, letter?: string): void {
     const { ink: color, surface } = this.#colors;
     const shape = outline({ x, y, width: 18, height: 18 }, 0);
     this.#pen.path(shape, { fill: surface, stroke: termColor(term, this.#colorTerms), width: 2 });
-    this.#write(letter ?? String(term), x + 9, y + 9, { color, weight: 600, anchor: "middle" });
+    this.#pane.write(letter ?? String(term), x + 9, y + 9, {
+      color,
+      weight: 600,
+      anchor: "middle",
+    });
     this.#pen.path(`M${x + 2} ${y + 16}l14 -14`, { stroke: color });
   }
 
@@ -248,14 +235,14 @@ class LogPainter {
     }
 
     if (commit !== undefined) this.#commit({ ...box, x: at(commit) });
-    this.#write(progress, box.x + GAP, y, { color: ink });
+    this.#pane.write(progress, box.x + GAP, y, { color: ink });
     if (lack === undefined) return;
 
     const color = isWarning ? alarm : muted;
     const x = at(zero - end < MIN_LABELLED_GAP ? 0.2 : (end + zero) / 2);
     this.#pen.path(`M${at(end)} ${y}H${at(zero)}m0 -7v14`, { stroke: color, width: 2 });
-    this.#write(lack.lead, x, y - 10, { color, anchor: "middle", weight: 600 });
-    this.#write(lack.rest, x, y + 10, { color, anchor: "middle", size: 12 });
+    this.#pane.write(lack.lead, x, y - 10, { color, anchor: "middle", weight: 600 });
+    this.#pane.write(lack.rest, x, y + 10, { color, anchor: "middle", size: 12 });
   }
 
   #legend(names: readonly LegendName[], top: number): void {
@@ -264,7 +251,7 @@ class LogPainter {
     for (const name of names) {
       const words = name === "coming" ? text.states.coming : text.legend[name];
       const width = 26 + textWidth(words, 12);
-      if (x + width > LOG_WIDTH) {
+      if (x + width > PANE_WIDTH) {
         x = LEFT;
         y += 20;
       }
@@ -284,7 +271,7 @@ class LogPainter {
         this.#entry({ state: name, term: 1 }, box);
       }
 
-      this.#write(words, x + 26, y + 9, { size: 12 });
+      this.#pane.write(words, x + 26, y + 9, { size: 12 });
       x += width + 10;
     }
   }
@@ -301,23 +288,4 @@ function isDrawn(name: LegendName, log: LogInView): boolean {
   const cells = log.rows.flatMap((row) => row.cells);
   if (name === "commit") return cells.some(({ isCommitIndex }) => isCommitIndex);
   return name === "overwritten" || cells.some(({ state }) => state === name);
-}
-
-function cutToWidth(name: string, width: number): string {
-  if (textWidth(name, NAME_SIZE) <= width) return name;
-  const letters = Array.from(name);
-  while (letters.length > 1 && textWidth(`${letters.join("")}…`, NAME_SIZE) > width) letters.pop();
-  return `${letters.join("")}…`;
-}
-
-function cellBox(row: Box, column: number): Box {
-  const pitch = (row.width + GAP) / COLUMNS;
-  return { ...row, x: row.x + column * pitch, width: pitch - GAP };
-}
-
-/** The SVG path of a rounded rectangle that lies `inset` pixels inside the box. */
-function outline({ x, y, width, height }: Box, inset: number): string {
-  const across = width - 2 * inset - 8;
-  const down = height - 2 * inset - 8;
-  return `M${x + inset + 4} ${y + inset}h${across}q4 0 4 4v${down}q0 4 -4 4h${-across}q-4 0 -4 -4v${-down}q0 -4 4 -4z`;
 }

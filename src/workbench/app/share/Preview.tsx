@@ -24,16 +24,19 @@ export function Preview({ shared }: { shared: ShareInput }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { store, imageState, composer, title, theme, keepsTexts } = shared;
   const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
+  const drewBallots = useRef(false);
   const drawnAt = useRef<unknown>(undefined);
 
   const draw = useCallback((): void => {
     const kind = hasSequence ? "sequence" : "graph";
     const image = { store, imageState, composer, title, theme, keepsTexts };
-    const { session, slowMotion } = stateOfImage(image, kind);
+    const { session, slowMotion, showsBallots } = stateOfImage(image, kind);
     const at = slowMotion ?? session?.playheadTime();
-    if (canvas.current === null || at === drawnAt.current) return;
+    const isDrawn = at === drawnAt.current && showsBallots === drewBallots.current;
+    if (canvas.current === null || isDrawn) return;
 
     drawnAt.current = at;
+    drewBallots.current = showsBallots;
     void drawImage(canvas.current, kind, image, RATIO).catch(() => {
       drawnAt.current = undefined;
     });

@@ -137,7 +137,7 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
 
   return () => {
     const now = performance.now();
-    const state = { ...store.getState(), slowMotion: undefined };
+    const state = { ...store.getState(), slowMotion: undefined, showsBallots: false };
     const drawn = state.session ? drawingOf(state.session).read(state) : { state };
     const composed = composer.compose(state, theme, now - drawnAt, drawn);
     drawnAt = now;

@@ -4,11 +4,10 @@ import type { Scene } from "#viewer/core/picture/scene/index.ts";
 import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
 import { ScenePainter, canvasPen } from "#viewer/app/paint/index.ts";
 import type { AppState } from "../store/index.ts";
-import { logInView } from "../replicated-log/log-in-view.ts";
-import { wantsLog } from "../replicated-log/log-visibility.ts";
-import { LOG_WIDTH, paintLog } from "../replicated-log/paint-log.ts";
 import { captionOf } from "./caption.ts";
 import { sceneSvg } from "./graph-svg.ts";
+import { hasPane, paintPane } from "./image-pane.ts";
+import { PANE_WIDTH } from "./pane-painter.ts";
 import { type ImageCaption, captionHeight, captionLayout, paintCaption } from "./paint-caption.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
@@ -16,37 +15,39 @@ import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
 /** Pixels of the PNG per unit of the scene: sharp on a large screen. */
 export const PNG_RATIO = 2;
 
-/** Draws graph, replicated log and caption; the canvas gets the size that they need. */
+/** Draws graph, pane and caption; the canvas gets the size that they need. */
 export function drawGraphImage(
   canvas: HTMLCanvasElement,
   scene: Scene,
   state: AppState,
   title: string,
   ratio: number,
+  keepsTexts = false,
 ): void {
   const graph = document.createElement("canvas");
   const painter = new ScenePainter(graph);
   painter.resize(scene.size.width, scene.size.height, ratio);
   painter.paint(scene, true);
-  const image = wantsLog(state) ? withLog(graph, scene, state) : graph;
+  const image = hasPane(state) ? withPane(graph, scene, state, keepsTexts) : graph;
   drawCaptioned(canvas, image, captionOf(state, title, scene), scene.theme);
 }
 
-function withLog(
+function withPane(
   graph: HTMLCanvasElement,
-  { size, theme, colorTerms }: Scene,
+  scene: Scene,
   state: AppState,
+  keepsTexts: boolean,
 ): HTMLCanvasElement {
-  const scale = graph.width / size.width;
+  const scale = graph.width / scene.size.width;
   const canvas = document.createElement("canvas");
-  canvas.width = graph.width + LOG_WIDTH * scale;
+  canvas.width = graph.width + PANE_WIDTH * scale;
   canvas.height = graph.height;
   const context = canvas.getContext("2d");
   if (context === null) return graph;
 
   context.drawImage(graph, 0, 0);
   context.scale(scale, scale);
-  paintLog(canvasPen(context), logInView(state), size, theme, colorTerms);
+  paintPane(canvasPen(context), scene, state, keepsTexts);
   return canvas;
 }
 
@@ -73,16 +74,16 @@ export function withCaption(svg: string, caption: ImageCaption, theme: ThemeName
   return extendedSvg(svg, size, (pen) => paintCaption(pen, layout, image, theme));
 }
 
-export function graphSvg(scene: Scene, state: AppState, title: string): string {
+export function graphSvg(scene: Scene, state: AppState, title: string, keepsTexts = false): string {
   const { session } = state;
   const status = session && describeHealth(state, session.playheadTime());
   const description = status === undefined ? "" : `${leadershipSentence(status)}. ${status.quorum}`;
   const name = session === undefined ? "Raftglass" : sessionTitle(session);
-  const { size, theme, colorTerms } = scene;
+  const { size } = scene;
   const graph = sceneSvg(scene, name, description);
-  const wider = { ...size, width: size.width + LOG_WIDTH };
-  const svg = wantsLog(state)
-    ? extendedSvg(graph, wider, (pen) => paintLog(pen, logInView(state), size, theme, colorTerms))
+  const wider = { ...size, width: size.width + PANE_WIDTH };
+  const svg = hasPane(state)
+    ? extendedSvg(graph, wider, (pen) => paintPane(pen, scene, state, keepsTexts))
     : graph;
 
   return withCaption(svg, captionOf(state, title, scene), scene.theme);

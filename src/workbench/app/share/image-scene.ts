@@ -14,14 +14,14 @@ import {
 import type { ThemeName } from "#viewer/core/picture/theme/index.ts";
 import { eventLogWithoutTexts, shareKind } from "#workbench/core/stream/sharing/index.ts";
 import { drawnMomentOf } from "../graph/moment.ts";
-import { wantsLog } from "../replicated-log/log-visibility.ts";
-import { LOG_WIDTH } from "../replicated-log/paint-log.ts";
 import type { Drawn } from "../store/drawing.ts";
 import { type Session, type AppState } from "../store/index.ts";
+import { hasPane } from "./image-pane.ts";
+import { PANE_WIDTH } from "./pane-painter.ts";
 
 /** The image's size, which is that of the graph in a window of 1280x720. */
 const SIZE: Size = { width: 1_280, height: 500 };
-const BESIDE_LOG: Size = { ...SIZE, width: SIZE.width - LOG_WIDTH };
+const BESIDE_PANE: Size = { ...SIZE, width: SIZE.width - PANE_WIDTH };
 /** The size of an image of a slow-motion step. */
 const STEP_SIZE: Size = { width: 920, height: 516 };
 
@@ -68,7 +68,7 @@ export function createImageComposer(
 
       const page = pageLayout() ?? fallback;
       const alone = state.slowMotion === undefined ? SIZE : STEP_SIZE;
-      const size = !isFilm && wantsLog(state) ? BESIDE_LOG : alone;
+      const size = !isFilm && hasPane(state) ? BESIDE_PANE : alone;
       if (copied?.layout.bounds.width !== size.width) copied = undefined;
 
       // Copy the page's layout again when it has changed, but not during a video. While the copy

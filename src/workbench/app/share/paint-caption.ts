@@ -20,6 +20,7 @@ import type { NodeStatus } from "#viewer/core/cluster/index.ts";
 import { textWidth } from "#viewer/core/picture/scene/index.ts";
 import { type LegendEntry, SIGNS } from "../graph/legend/legend-entries.ts";
 import { paintEye } from "#viewer/app/paint/index.ts";
+import { wrapText } from "./wrap-text.ts";
 
 type Entry =
   | LegendEntry
@@ -78,7 +79,8 @@ export function captionLayout({
   let y = 4;
 
   const write = (whole: string, style: CaptionText["style"], mostLines: number): number => {
-    const lines = wrapped(displayText(whole, TEXT_LENGTH), style, mostLines);
+    const font = { size: STYLES[style].size, isBold: style === "title" };
+    const lines = wrapText(displayText(whole, TEXT_LENGTH), font, TEXT_WIDTH, mostLines);
     for (const text of lines) {
       y += STYLES[style].line;
       texts.push({ x, y, text, style });
@@ -156,22 +158,4 @@ function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeNa
     const look = entry.sign === "traffic" ? { fill: muted } : { stroke, width: 2 };
     pen.group({ x, y: y - 7 }, () => pen.path(SIGNS[entry.sign].d, { ...look, cap: "round" }));
   }
-}
-
-/** Wraps a text into at most `mostLines` lines, between words if possible. The rest becomes “…”. */
-function wrapped(text: string, style: CaptionText["style"], mostLines: number): readonly string[] {
-  let end = 0;
-  let width = 0;
-  for (const letter of text) {
-    width += textWidth(letter, STYLES[style].size, style === "title");
-    if (width > TEXT_WIDTH) break;
-    end += letter.length;
-  }
-
-  if (end === text.length) return text === "" ? [] : [text];
-  if (mostLines === 1) return [`${text.slice(0, end)}…`];
-
-  const space = text.lastIndexOf(" ", end);
-  if (space > end / 2) end = space;
-  return [text.slice(0, end), ...wrapped(text.slice(end).trimStart(), style, mostLines - 1)];
 }

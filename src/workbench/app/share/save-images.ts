@@ -2,6 +2,7 @@
 import { PNG_RATIO, drawCaptioned, drawGraphImage, graphSvg, withCaption } from "./image-file.ts";
 import { canvasAsPng } from "#viewer/app/paint/index.ts";
 import { captionOf } from "./caption.ts";
+import { withPaneOfImage } from "./image-pane.ts";
 import type { AppState } from "../store/index.ts";
 import { shareText } from "./export.text.ts";
 import { type SequenceFormat, sequenceSaver } from "../sequence/index.ts";
@@ -32,7 +33,10 @@ export async function saveImage(
  * is on the page, so it always gets the current state.
  */
 export function stateOfImage(shared: ImageDeps, kind: ImageKind): AppState {
-  const state = kind === "sequence" ? shared.store.getState() : shared.imageState();
+  const state =
+    kind === "sequence"
+      ? { ...shared.store.getState(), showsBallots: false }
+      : withPaneOfImage(shared.imageState());
   if (shared.keepsTexts || state.slowMotion === undefined) return state;
   return { ...state, slowMotion: slowMotionWithoutLabels(state.slowMotion) };
 }
@@ -57,7 +61,7 @@ export async function drawImage(
   const scene = composer.compose(state, theme)?.scene;
   if (scene === undefined) throw new Error(shareText.nothing);
 
-  drawGraphImage(canvas, scene, state, title, ratio);
+  drawGraphImage(canvas, scene, state, title, ratio, shared.keepsTexts);
 }
 
 async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
@@ -66,7 +70,7 @@ async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
   if (kind === "graph") {
     const scene = composer.compose(state, theme)?.scene;
     if (scene === undefined) throw new Error(shareText.nothing);
-    return graphSvg(scene, state, title);
+    return graphSvg(scene, state, title, shared.keepsTexts);
   }
   const svg = await (await sequenceFile("svg", shared)).text();
   return withCaption(svg, captionOf(state, title), theme);

@@ -15,7 +15,7 @@ export function filmSteps(
 ): Promise<Blob> {
   const { store, composer, theme, title, onProgress } = deps;
   const { steps } = slowMotion.replay;
-  const atStart = store.getState();
+  const atStart = { ...store.getState(), showsBallots: false };
   const image = document.createElement("canvas");
   const canvas = document.createElement("canvas");
 
