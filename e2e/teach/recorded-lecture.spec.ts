@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
+import { ballotText } from "#workbench/app/ballots/ballots.text.ts";
 import { createExporterPage } from "#workbench/app/share/page-file.ts";
 import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
 import { axeFinds } from "../support/axe.ts";
@@ -130,9 +131,53 @@ test("a reload keeps any slide, and Home and End go to the lecture's ends", asyn
   await expect(sentence(page)).toContainText(FIRST);
 
   await clickUntil(page, "What if the leader fails?");
-  expect(await widthOfGraph()).toBe(1_280);
+  expect(await widthOfGraph()).toBeCloseTo(width ?? 0);
   await page.reload();
   await expect(sentence(page)).toContainText("What if the leader fails?", READING);
+});
+
+test("the crash fills the ballot table slide by slide, and the graph stands still", async ({
+  page,
+  plain,
+}) => {
+  test.slow();
+  const table = page.getByRole("table", { name: ballotText.title });
+  const verdicts = page.locator(".ballot-verdicts");
+  const count = (name: string) => table.getByRole("cell", { name, exact: true }).count();
+  await plain.visit("?sample=lecture&election=1799172465350&step=1799172460760-vpj66r");
+  await expect(sentence(page)).toContainText("timer runs out first", READING);
+  await click(page, "PageUp");
+  await click(page, "PageUp");
+  const graph = await page.locator("#graph").boundingBox();
+
+  const slides: readonly [says: string, verdict: string, stood: number, voted: number][] = [
+    ["What if the leader fails?", "host-1 leads", 0, 0],
+    ["host-1 is down", "until it went down", 0, 0],
+    ["timer runs out first", "until it went down", 0, 0],
+    ["becomes a candidate", "Voting", 1, 0],
+    ["An election can fail", "A tie", 4, 0],
+    ["It starts term 3", "Voting", 5, 0],
+    ["May they vote again?", "A tie", 5, 0],
+    ["All three move to term 3", "Voting", 5, 3],
+    ["is elected leader", "host-2 wins: 4 votes", 5, 3],
+  ];
+  for (const [n, [says, verdict, stood, voted]] of slides.entries()) {
+    if (n > 0) await click(page);
+    await expect(sentence(page)).toContainText(says);
+    await expect(verdicts.getByRole("definition").first()).toContainText(verdict);
+    expect([await count("for itself"), await count("for host-2")], says).toEqual([stood, voted]);
+    expect(await page.locator("#graph").boundingBox(), says).toEqual(graph);
+    if (says.endsWith("again?")) expect(await axeFinds(page)).toEqual([]);
+  }
+
+  await page.keyboard.press("v");
+  await expect(page.getByRole("grid")).toBeVisible();
+  expect(await page.locator("#graph").boundingBox()).toEqual(graph);
+
+  await page.keyboard.press("v");
+  expect(await click(page)).toContain("What if the network fails?");
+  await expect(table).toHaveCount(0);
+  await expect(page.getByRole("grid")).toBeVisible();
 });
 
 test("on a phone nothing answers a question, and a button leads back after Close", async ({

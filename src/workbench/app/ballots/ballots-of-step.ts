@@ -21,7 +21,7 @@ const readerOfReplay = memoizeWeak(({ span }: ElectionReplay, whole: EventLog) =
 /** Whether the table has the log's place at this step, or only comes if the viewer asks for it. */
 export function placeAtStep({ slowMotion }: AppState): "due" | "offered" | undefined {
   const { replay } = slowMotion ?? {};
-  if (replay?.type !== "election" || replay.steps[0]?.leavesOut) return undefined;
+  if (replay?.type !== "election") return undefined;
   return replay.turnsOnLogs ? "offered" : "due";
 }
 
@@ -30,8 +30,13 @@ export function ballotsOfStep(state: AppState): BallotTable | undefined {
   if (session === undefined || slowMotion?.replay.type !== "election") return undefined;
 
   const { replay, step } = slowMotion;
-  const moment = momentOfStep(state, session, replay, step);
-  return moment && readerOfReplay(replay, session.fullEventLog).read(moment);
+  const begin = Math.min(replay.span.from, replay.steps[0]?.at ?? Infinity);
+  const moment = momentOfStep(state, session, replay, step, begin);
+  const table = moment && readerOfReplay(replay, session.fullEventLog).read(moment);
+
+  // A replay begins with the last leader alone: the rounds that made it are another election's.
+  const last = table?.rounds.at(-1);
+  return (last?.won?.begin ?? Infinity) < begin ? { former: last, rounds: [] } : table;
 }
 
 /** Steps are in causal order, not in that of the records, so the steps themselves say what is drawn. */
@@ -40,21 +45,31 @@ function momentOfStep(
   session: Session,
   { steps, span }: ElectionReplay,
   place: number,
+  begin: number,
 ): BallotMoment | undefined {
   const step = steps[place];
   if (step === undefined) return undefined;
 
-  const { cluster, tallies } = step;
-  const soFar = steps.slice(0, place + 1).flatMap((each) => [each, ...(each.parts ?? [])]);
+  // A folded step has the picture of one of its parts. Those after it are drawn with the next step.
+  const { cluster, tallies, parts = [] } = step;
+  const pictured = parts.findLastIndex((part) => part.tallies === tallies);
+  const soFar = [
+    ...steps.slice(0, place).flatMap((each) => [each, ...(each.parts ?? [])]),
+    ...parts.slice(0, pictured + 1),
+    step,
+  ];
   const told = new Set(soFar.flatMap(({ messages }) => messages.map(({ record }) => record)));
+  // A member may be seen to ask for votes before it reports its role, or without ever doing so.
   const stood = new Set(
-    soFar.flatMap((each) =>
-      [...each.cluster.nodes.values()]
+    soFar.flatMap((each) => [
+      ...each.tallies.flatMap(({ candidate, term, isPreVote }) =>
+        isPreVote ? [] : `${candidate} ${term}`,
+      ),
+      ...[...each.cluster.nodes.values()]
         .filter(({ role }) => role === "candidate")
         .map(({ uuid, raft }) => `${uuid} ${raft?.term}`),
-    ),
+    ]),
   );
-  const begin = Math.min(span.from, steps[0]?.at ?? Infinity);
   const until = Math.max(...soFar.map(({ at, shownUntil = at }) => shownUntil));
 
   return {
@@ -64,12 +79,14 @@ function momentOfStep(
     showsReports: false,
     hasBegun: ({ node, term, first }) =>
       first.at < begin ||
+      told.has(first.record) ||
       (stood.has(`${node} ${term}`) && (term !== undefined || first.at <= until)),
     hasLanded({ record, source, at }, { node, term }) {
-      const tally = tallies.find((each) => each.candidate === node && each.term === term);
-      if (at < begin) return true;
-      if (tally === undefined || term === undefined) return told.has(record);
-      return tally.ballots.some(({ voter, vote }) => voter === source && vote !== undefined);
+      if (at < begin || told.has(record)) return true;
+
+      // Without a term, a ring may be that of the candidate's next round.
+      const tally = term && tallies.find((each) => each.candidate === node && each.term === term);
+      return !!tally && tally.ballots.some(({ voter, vote }) => voter === source && vote);
     },
   };
 }

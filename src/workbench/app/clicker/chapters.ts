@@ -189,7 +189,10 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         step: ["role"],
-        says: ["host-1 is down, so its heartbeats stop.", "Nothing refills the timers now."],
+        says: [
+          "host-1 is down, so its heartbeats stop.",
+          "Nothing refills the timers now. The table notes what each server does in each term.",
+        ],
       },
       {
         step: ["role", 1],

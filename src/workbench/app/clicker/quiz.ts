@@ -11,6 +11,7 @@ import {
 } from "#workbench/core/history/tell/questions/index.ts";
 import { type AppStore, isAsking } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
+import "./quiz.css";
 
 const TITLE = "A question for the class";
 

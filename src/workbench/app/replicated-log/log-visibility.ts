@@ -35,11 +35,11 @@ export function hasLogOnSlide(step: ReplayStep | undefined): boolean {
 
 /**
  * Whether the log is shown where there is room. A write's replay always needs it. A chapter of the
- * recorded lecture keeps room for it if any of its slides has it.
+ * recorded lecture keeps room for it if any of its slides has it, and for an election's ballot table.
  */
 export function wantsLog(state: AppState, isFolded = logSettings.getState().isFolded): boolean {
-  const steps = state.slowMotion?.replay.steps;
-  if (steps?.[0]?.leavesOut) return steps.some(hasLogOnSlide);
+  const { steps, type } = state.slowMotion?.replay ?? {};
+  if (steps?.[0]?.leavesOut) return type === "election" || steps.some(hasLogOnSlide);
 
   return (
     writeInView(state) !== undefined || (!isFolded && !state.stageOnly && hasReplicatedLog(state))

@@ -1,5 +1,5 @@
 /** The step in view, in a sentence above the picture. */
-import { wordedReplay } from "../store/index.ts";
+import { isAsking, wordedReplay } from "../store/index.ts";
 import { WholeNames } from "../ui/controls/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
@@ -13,8 +13,9 @@ export function StepSentence() {
   const step = useAppStore(
     ({ slowMotion }) => slowMotion && wordedReplay(slowMotion).steps[slowMotion.step],
   );
+  const isQuestion = useAppStore(isAsking);
   return (
-    <p className="step-sentence" aria-live="polite" aria-atomic="true">
+    <p className="step-sentence" data-question={isQuestion} aria-live="polite" aria-atomic="true">
       <bdi dir="ltr">
         <b>
           <WholeNames text={step?.headline ?? ""} />
