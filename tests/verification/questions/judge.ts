@@ -9,12 +9,17 @@ import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
 import type { PlayedLecture } from "../faults/lectures/play.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { WARM_UP_MS } from "../faults/views/trace.ts";
+import { BALLOT_LAWS, findGivenAway } from "../slides/ballot-laws.ts";
+import { findFaults } from "../slides/judge.ts";
+import { questionSlideOf, slidesOf } from "../slides/read-screen.ts";
 
 export interface Asked {
   readonly question: Question;
   /** When the page received the step under the question, and the one that answers. */
   readonly askedAt: number;
   readonly answeredAt: number;
+  /** What the ballot table shows of the answer while the question is asked. */
+  readonly givenAway: readonly string[];
 }
 
 const LOOK_EVERY_MS = 1_000;
@@ -48,7 +53,9 @@ export function readQuestions({ viewers, writes }: PlayedLecture): readonly Aske
       findQuestions(replay).map((question) => {
         const { at, write, parts } = replay.steps[question.answeredIn]!;
         const answeredAt = write?.until ?? parts?.at(-1)?.at ?? at;
-        return { question, askedAt: replay.steps[question.over]!.at, answeredAt };
+        const askedAt = replay.steps[question.over]!.at;
+        const slide = replay.type === "election" && questionSlideOf(viewed.page, replay, question);
+        return { question, askedAt, answeredAt, givenAway: slide ? [...findGivenAway(slide)] : [] };
       }),
     );
 }
@@ -127,4 +134,22 @@ export function isTrue({ truth, writes }: PlayedLecture, asked: Asked): boolean 
       each.at <= late,
   );
   return stepsDown && termOf(member, late) >= term;
+}
+
+/** Returns the breaches of the ballot table's laws in each replay of an election, folded and unfolded. */
+export function judgeTables({ viewers }: PlayedLecture): readonly (readonly string[])[] {
+  const { stream } = viewers[0]!;
+  const viewed = new ViewedPage(stream);
+  for (let ms = 0; ms <= stream.at(-1)!.at; ms += LOOK_EVERY_MS) viewed.show(ms);
+
+  return sessionElections(viewed.page.live)
+    .flatMap((election) => viewed.replayOf(election) ?? [])
+    .flatMap((replay) => [replay, { ...replay, steps: replay.folded }])
+    .map((replay) => slidesOf(viewed.page, replay))
+    .filter((slides) => slides.some(({ ballots }) => ballots !== undefined))
+    .map((slides) =>
+      findFaults(slides)
+        .filter(({ law }) => law in BALLOT_LAWS)
+        .map(({ law, text, sentence }) => `${law}: ${text}, at “${sentence}”`),
+    );
 }

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { drawLecture, drawPlainLecture } from "../faults/lectures/lecture.ts";
 import { play } from "../faults/lectures/play.ts";
-import { type Asked, isTrue, readQuestions } from "./judge.ts";
+import { type Asked, isTrue, judgeTables, readQuestions } from "./judge.ts";
 
 const SEEDS = Array.from({ length: process.env["RAFTGLASS_LONG"] ? 60 : 12 }, (_, n) => n + 1);
 const FAULTS = 6;
@@ -22,7 +22,7 @@ function spoiled({ question, ...times }: Asked): Asked {
   return { ...times, question: { ...question, ...changes } as Asked["question"] };
 }
 
-test("every answer is what really happened, and the judge refuses any other", () => {
+test("every answer is what really happened, the table keeps it back, and the judge refuses any other", () => {
   const kinds = new Map<string, number>();
   for (const seed of SEEDS) {
     const played = play(drawLecture(seed, { count: FAULTS, ...(seed % 2 === 0 && RETURNS) }));
@@ -36,6 +36,13 @@ test("every answer is what really happened, and the judge refuses any other", ()
     expect
       .soft(
         all.map(spoiled).filter((each) => isTrue(played, each)),
+        `seed ${seed}`,
+      )
+      .toEqual([]);
+
+    expect
+      .soft(
+        all.flatMap(({ givenAway }) => givenAway),
         `seed ${seed}`,
       )
       .toEqual([]);
@@ -62,4 +69,14 @@ test("every answer is what really happened, and the judge refuses any other", ()
 
 test("an exporter without terms or logs gets no question", () => {
   expect(readQuestions(play(drawPlainLecture(1, 3)))).toEqual([]);
+});
+
+test.each([
+  ["with terms", (seed: number) => drawLecture(seed, { count: FAULTS })],
+  ["without terms", (seed: number) => drawPlainLecture(seed, FAULTS)],
+])("the ballot table fills step by step, %s", { timeout: 600_000 }, (_, draw) => {
+  const replays = SEEDS.slice(0, SEEDS.length / 3).flatMap((seed) => judgeTables(play(draw(seed))));
+  console.info(`${replays.length} replays have a table`);
+  expect(replays.length).toBeGreaterThan(0);
+  expect(replays.flat()).toEqual([]);
 });

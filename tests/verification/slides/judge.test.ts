@@ -48,3 +48,70 @@ it("finds nothing in the replay of a write", () => {
 it.each(Object.entries(PLANTED))("finds a breach of the law %s", (law, planted) => {
   expect(findFaults(planted, truth).map((fault) => fault.law)).toContain(law);
 });
+
+const crashed = pressAll(1, ["crash"]).watcher;
+const election = [...crashed.offers()].findLast(({ kind }) => kind === "election")!;
+const steps = slidesOf(crashed.page, election.replay);
+const [cause, win] = [steps[0]!, steps.at(-1)!];
+const request = steps.findLast(({ sentence }) => sentence.includes("asks for votes"))!;
+const oldLeader = cause.members.find(({ role }) => role === "inactive")!;
+const voter = win.members.find(({ role }) => role === "follower")!;
+const place = { over: 0, answeredIn: 1, who: undefined };
+
+const PLANTED_BALLOTS: readonly (readonly [law: string, readonly Slide[]])[] = [
+  ["ahead", [{ ...cause, ballots: request.ballots }]],
+  ["ahead", [{ ...request, ballots: win.ballots }]],
+  ["filled", [{ ...win, ballots: request.ballots }]],
+  ["kept", [request, { ...request, ballots: cause.ballots }]],
+  ["rounds", [{ ...request, sentence: "9 rounds show no winner." }]],
+  [
+    "question",
+    [
+      {
+        ...request,
+        ballots: win.ballots,
+        question: {
+          ...place,
+          kind: "new vote",
+          answer: "yes",
+          voters: [],
+          whose: [voter.name],
+          candidate: "",
+          term: voter.term! - 1,
+          laterTerm: voter.term!,
+        },
+      },
+    ],
+  ],
+  [
+    "question",
+    [
+      {
+        ...cause,
+        members: [{ ...oldLeader, role: "leader", term: cause.ballots!.columns[0]!.first }],
+        question: {
+          ...place,
+          kind: "higher term",
+          answer: "no",
+          leader: "",
+          whose: [oldLeader.name],
+          member: "",
+          term: voter.term!,
+        },
+      },
+    ],
+  ],
+];
+
+it("finds nothing in the replay of an election, whose table fills", () => {
+  expect(findFaults(steps)).toEqual([]);
+  expect([cause, request, win].map(({ ballots }) => ballots?.columns.at(-1)?.verdict)).toEqual([
+    expect.stringContaining("until it went down"),
+    expect.stringContaining("Voting"),
+    expect.stringContaining("wins"),
+  ]);
+});
+
+it.each(PLANTED_BALLOTS)("finds a ballot table that breaks the law %s (%#)", (law, planted) => {
+  expect(findFaults(planted).map((fault) => fault.law)).toContain(law);
+});

@@ -49,9 +49,12 @@ export function judgeOffer(offer: Offer, source: string, page: Page, truth?: Tru
 
 export function findFaults(slides: readonly Slide[], truth?: Truth): readonly Fault[] {
   return slides.flatMap((slide, n) => {
-    const before = slides.slice(0, n).findLast(({ question }) => !question);
+    const earlier = slides.slice(0, n);
+    const before = earlier.findLast(({ question }) => !question);
     const findings = [
-      ...Object.entries(SCREEN_LAWS).map(([law, check]) => [law, check(slide, before)] as const),
+      ...Object.entries(SCREEN_LAWS).map(
+        ([law, check]) => [law, check(slide, before, earlier)] as const,
+      ),
       ...Object.entries(TRUE_LAWS).map(
         ([law, check]) => [law, truth ? check(slide, truth) : []] as const,
       ),

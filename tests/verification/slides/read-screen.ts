@@ -16,6 +16,7 @@ import {
   wordQuestion,
 } from "#workbench/core/history/tell/questions/index.ts";
 import type { fakePage } from "../../support/app/fake-session.ts";
+import { readBallots } from "./read-ballots.ts";
 import type { Arrow, Member, Row, Slide } from "./screen.ts";
 
 export type Page = ReturnType<typeof fakePage>;
@@ -46,13 +47,15 @@ function slideOf(page: Page, slowMotion: SlowMotion, asked?: Question): Slide {
   const members = layout.uuids.map((uuid, i): Member => {
     const row = rows.find((each) => each.uuid === uuid);
     const ring = scene.rings.get(i);
+    const counted = step.tallies.find(({ candidate }) => candidate === uuid);
+    const tally = { term: counted?.term, isPreVote: counted?.isPreVote === true };
     const role = NODE_STATUSES[scene.nodes.status[i]!]!;
     return {
       name: nameOf(uuid),
       role,
       term: scene.labels.find(({ node }) => node === i)?.term,
       value: scene.values.get(i)?.text?.replace(/^x? ?= ?/, "x = "),
-      ring: ring && { ...ring.votes, voters: ring.votes.voters, isOfEntry: ring.isOfEntry },
+      ring: ring && { ...ring.votes, voters: ring.votes.voters, isOfEntry: ring.isOfEntry, tally },
       cells: (row?.cells ?? []).map(({ first, last, state: look, term, name, ...cell }) => {
         const hasMark = cell.isCommitIndex === true;
         return { first, last, state: look, term, origin: cell.entry?.term, name, hasMark };
@@ -91,18 +94,32 @@ function slideOf(page: Page, slowMotion: SlowMotion, asked?: Question): Slide {
     arrows,
     table,
     followed: log?.type === "cells" && log.followed !== undefined ? step.write?.entry : undefined,
-    question: asked && { ...asked, who: "member" in asked ? nameOf(asked.member) : undefined },
+    ballots: readBallots(state),
+    question: asked && {
+      ...asked,
+      who: "member" in asked ? nameOf(asked.member) : undefined,
+      whose: subjectsOf(asked).map(nameOf),
+    },
   };
+}
+
+function subjectsOf(question: Question): readonly string[] {
+  if ("voters" in question) return question.voters;
+  return "leader" in question ? [question.leader] : [];
 }
 
 /** The slides of a replay, with each question that the clicker may put between them. */
 export function slidesOf(page: Page, replay: Replay): readonly Slide[] {
   const questions = findQuestions(replay);
   return replay.steps.flatMap((_, step) => {
-    const plain = { replay, step, isPlaying: false };
     const asked = questions
       .filter(({ over }) => over === step)
-      .map((each) => slideOf(page, { ...plain, prompt: { isQuestion: true, replay } }, each));
-    return [slideOf(page, plain), ...asked];
+      .map((each) => questionSlideOf(page, replay, each));
+    return [slideOf(page, { replay, step, isPlaying: false }), ...asked];
   });
+}
+
+export function questionSlideOf(page: Page, replay: Replay, question: Question): Slide {
+  const prompt = { isQuestion: true, replay };
+  return slideOf(page, { replay, step: question.over, isPlaying: false, prompt }, question);
 }

@@ -1,8 +1,9 @@
 /** The laws that a slide must keep, and that need nothing but the screen and the slide before. */
+import { BALLOT_LAWS, findGivenAway } from "./ballot-laws.ts";
 import {
   type Cell,
+  type Law,
   type Row,
-  type Slide,
   cellAt,
   holds,
   isCommitted,
@@ -12,9 +13,9 @@ import {
   named,
 } from "./screen.ts";
 
-type Law = (slide: Slide, before: Slide | undefined) => Iterable<string>;
-
 export const SCREEN_LAWS: Readonly<Record<string, Law>> = {
+  ...BALLOT_LAWS,
+
   /** An entry that is drawn as committed is drawn on a majority, counting the unknown logs. */
   *majority(slide) {
     for (const { last, state, origin } of slide.members.flatMap(({ cells }) => cells)) {
@@ -216,6 +217,8 @@ export const SCREEN_LAWS: Readonly<Record<string, Law>> = {
   *question(slide) {
     const { question, table, arrows } = slide;
     if (question === undefined) return;
+    yield* findGivenAway(slide);
+
     const { index = 0, term = 0 } = "entry" in question ? question.entry : {};
     const row = table.find((each) => each.index === index && each.term === term);
 

@@ -13,12 +13,20 @@ export interface Cell {
   readonly hasMark: boolean;
 }
 
+interface Ring {
+  readonly granted: number;
+  readonly voters: number | undefined;
+  readonly isOfEntry: boolean;
+  /** The votes that it counts. A candidate may have gone on to a later term. */
+  readonly tally: { readonly term: number | undefined; readonly isPreVote: boolean };
+}
+
 export interface Member {
   readonly name: string;
   readonly role: string;
   readonly term: number | undefined;
   readonly value: string | undefined;
-  readonly ring: { granted: number; voters: number | undefined; isOfEntry: boolean } | undefined;
+  readonly ring: Ring | undefined;
   readonly cells: readonly Cell[];
   /** Its log is drawn as last seen, although it may be running. */
   readonly isUnsure: boolean;
@@ -45,15 +53,46 @@ export interface Row {
   readonly happened: string | undefined;
 }
 
+/** A column of the ballot table. That of the leader before, in a table without terms, has no numbers. */
+export interface BallotColumn {
+  readonly label: string;
+  readonly first: number;
+  readonly last: number;
+  readonly cells: Readonly<Record<string, { readonly look: string; readonly words: string }>>;
+  readonly verdict: string;
+}
+
+export interface Ballots {
+  /** It has the log's place without being asked for. */
+  readonly isDue: boolean;
+  readonly hasTerms: boolean;
+  readonly columns: readonly BallotColumn[];
+}
+
+interface AskedAbout {
+  /** The member that is to accept, or that has answered the leader. */
+  readonly who: string | undefined;
+  /** The voters that may vote again, or the leader that may go on. */
+  readonly whose: readonly string[];
+}
+
 export interface Slide {
   readonly sentence: string;
   readonly members: readonly Member[];
   readonly arrows: readonly Arrow[];
   readonly table: readonly Row[];
+  readonly ballots: Ballots | undefined;
   /** The entry whose column is highlighted. */
   readonly followed: Entry | undefined;
-  readonly question: (Question & { readonly who: string | undefined }) | undefined;
+  readonly question: (Question & AskedAbout) | undefined;
 }
+
+/** Yields what is wrong with a slide. `before` is the last of the `earlier` ones that is no question. */
+export type Law = (
+  slide: Slide,
+  before: Slide | undefined,
+  earlier: readonly Slide[],
+) => Iterable<string>;
 
 export interface Entry {
   readonly index: number;

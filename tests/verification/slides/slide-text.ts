@@ -2,7 +2,7 @@
 import type { Cell, Slide } from "./screen.ts";
 
 /** A cell is its term: [committed], (open), ~ on its way. | is the commit mark. */
-export function textOf({ members, arrows, table }: Slide): string {
+export function textOf({ members, arrows, table, ballots }: Slide): string {
   const cellText = ({ state, term, hasMark }: Cell): string => {
     const text = { committed: `[${term ?? "?"}]`, absent: ".", coming: "~", unseen: "?" }[state];
     return `${text ?? `(${term ?? "?"})`}${hasMark ? "|" : ""}`.padEnd(6);
@@ -17,6 +17,10 @@ export function textOf({ members, arrows, table }: Slide): string {
     }),
     arrows.map((each) => `${each.from}${each.isLost ? " ✕ " : " → "}${each.to} ${each.label}`),
     table.map(({ value, told = "waiting", happened = "" }) => `x = ${value}: ${told} ${happened}`),
+    ...(ballots?.columns ?? []).map(({ label, cells, verdict }) => {
+      const all = Object.values(cells).map(({ words }) => words.padEnd(14));
+      return `${label.padEnd(7)}${all.join("|")} ${verdict}`;
+    }),
   ]
     .map((line) => `          ${typeof line === "string" ? line : line.join("; ")}`)
     .join("\n");
