@@ -8,7 +8,7 @@ import { expect, test } from "../support/fixtures.ts";
 import type { Raftglass } from "../support/raftglass.ts";
 import { saved, svgOf } from "../support/saving.ts";
 
-test.use({ viewport: { width: 1_280, height: 720 } });
+test.use({ viewport: { width: 1_280, height: 720 }, hasPanel: false });
 
 const tableOf = (page: Page) => page.getByRole("table", { name: ballotText.title });
 
@@ -16,8 +16,8 @@ const tableOf = (page: Page) => page.getByRole("table", { name: ballotText.title
 async function watchVoting(raftglass: Raftglass, exporter: Exporter): Promise<Elections> {
   const elections = new Elections(5, true);
   exporter.greeting = [elections.calm()];
-  await raftglass.open(exporter.address);
-  await expect(raftglass.health).toContainText("node-1 leads");
+  await raftglass.showAtRest(exporter.address);
+  await raftglass.page.getByRole("button", { name: "Fold the panel" }).click();
 
   exporter.send(...elections.wait(), elections.become(1, "inactive"), ...elections.wait());
   exporter.send(...elections.stand(2), elections.refuse(5, 2), ...elections.grant(3, 2));

@@ -171,7 +171,7 @@ test("the crash fills the ballot table slide by slide, and the graph stands stil
   }
 
   await page.keyboard.press("v");
-  await expect(page.getByRole("grid")).toBeVisible();
+  await expect(table).toHaveCount(0);
   expect(await page.locator("#graph").boundingBox()).toEqual(graph);
 
   await page.keyboard.press("v");
