@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { watchLog } from "#tests/support/app/watched-log.ts";
 import type { RaftFacts } from "#viewer/core/protocol/index.ts";
-import { termColor } from "#viewer/core/picture/theme/index.ts";
+import { TERM_COLORS, termColor } from "#viewer/core/picture/theme/index.ts";
+import { termClass } from "../ui/term-class.ts";
 
 function watch() {
   const { inbox, send } = watchLog();
@@ -51,13 +52,29 @@ test("a term keeps apart from that of a member which has stayed behind", () => {
   expect(colorsOf(3, 11)).toEqual([termColor(3), termColor(4)]);
 });
 
-test("if no colour is free, a term shares that of the oldest entries", () => {
+test("a term that comes back into view gives way, to a colour that also suits its past", () => {
   const { report, colorsOf } = watch();
-  for (let term = 3; term <= 10; term++) {
-    report("a", { term, lastLogIndex: term, lastLogTerm: term });
-  }
-  report("a", { term: 13, lastLogIndex: 10, lastLogTerm: 10 });
-  expect(colorsOf(13)).toEqual(colorsOf(3));
+  for (const term of [23, 24, 25, 31]) report("a", { term });
+  report("a", { term: 32 });
+  const before = colorsOf(31, 32);
+  report("b", { term: 23 });
+  report("b", { term: 24 });
+
+  expect(colorsOf(31, 32)).toEqual(before);
+  expect(new Set(colorsOf(23, 24, 32)).size).toBe(3);
+  expect(new Set(colorsOf(24, 25)).size).toBe(2);
+});
+
+test("if no colour is free, a term has none, and keeps that look", () => {
+  const { report, colorsOf, colorTerms } = watch();
+  const terms = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+  for (const term of terms) report(`member-${term}`, { term });
+  expect(colorsOf(...terms.slice(0, 8))).toEqual(TERM_COLORS);
+  expect(TERM_COLORS).not.toContain(termColor(9, colorTerms));
+  expect(termClass(9, colorTerms)).toBe("t0");
+
+  for (const term of terms) report(`member-${term}`, { term: 9 });
+  expect(termClass(9, colorTerms)).toBe("t0");
 });
 
 test("a storm of terms is forgotten, and changes no colour in view", { tags: "long" }, () => {
