@@ -10,11 +10,11 @@ import { expect, test } from "../support/fixtures.ts";
 import { findIntersections, findLayoutFaults } from "../support/on-top.ts";
 import { STATES } from "../support/page-states.ts";
 import { Raftglass } from "../support/raftglass.ts";
-import { UUIDS, node, nodechange, state } from "../support/wire.ts";
+import { FIVE, UUIDS, node, nodechange, state } from "../support/wire.ts";
 
 test.use({ hasPanel: false, viewport: { width: 1_280, height: 720 } });
 
-test("the graph keeps its room until a problem lasts", async ({
+test("the graph keeps its room, and a problem that lasts opens the panel beside it", async ({
   page,
   clock,
   raftglass,
@@ -44,6 +44,7 @@ test("the graph keeps its room until a problem lasts", async ({
     await expect(legend).toHaveCount(0);
   });
 
+  await page.getByRole("button", { name: "Latest", exact: true }).click();
   await raftglass.graph.focus();
   exporter.send(nodechange("update", node(2, "follower")));
   await expect(raftglass.summary).toContainText("No leader");
@@ -57,6 +58,37 @@ test("the graph keeps its room until a problem lasts", async ({
   await incidents.press("Enter");
   await expect(panel.getByRole("tab", { name: "Incidents" })).toBeFocused();
 });
+
+for (const [width, height, hasLog, opens] of [
+  [1_920, 1_080, true, false],
+  [1_280, 720, true, false],
+  [1_920, 1_080, false, true],
+  [1_280, 720, false, true],
+  [820, 1_100, false, false],
+  [390, 664, false, false],
+] as const) {
+  test(`a problem that lasts doesn't move the graph at ${width}x${height}, ${hasLog ? "with" : "without"} a log`, async ({
+    page,
+    clock,
+    raftglass,
+    exporter,
+  }) => {
+    const raft = hasLog && { raft: { term: 1, lastLogIndex: 1, lastLogTerm: 1, commitIndex: 1 } };
+    exporter.greeting = [state(...FIVE.map((each) => ({ ...each, ...raft })))];
+    await page.setViewportSize({ width, height });
+    await raftglass.open(exporter.address);
+    await expect(raftglass.summary).toContainText("Connected.");
+    const box = await raftglass.graph.boundingBox();
+
+    exporter.send(nodechange("update", node(1, "follower")));
+    await expect(raftglass.summary).toContainText("No leader");
+    await clock.pass(11_000);
+    await expect(page.getByRole("complementary", { name: "Panels" })).toBeVisible({
+      visible: opens,
+    });
+    expect(await raftglass.graph.boundingBox()).toEqual(box);
+  });
+}
 
 test("a recording has the panel, and the host field leads on to live", async ({
   page,

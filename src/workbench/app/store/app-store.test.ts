@@ -68,6 +68,16 @@ it("gives the replicated log's room to the panel only on request", () => {
   expect(getState().panelOpen).toBe(true);
 });
 
+it("opens the panel by itself only where that leaves the graph in place", () => {
+  const { getState } = createAppStore();
+  getState().setPanelRoom(false);
+  getState().suggestPanel();
+  expect(getState().panelOpen).toBe(false);
+  getState().setPanelRoom(true);
+  getState().suggestPanel();
+  expect(getState().panelOpen).toBe(true);
+});
+
 it("opens a phone's sheet only on request, and gives a wide window its panel back", () => {
   const { getState } = createAppStore();
   getState().setPanelAway(true);

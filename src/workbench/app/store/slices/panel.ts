@@ -5,7 +5,8 @@
  * is remembered separately for files and for all other sources. Until the viewer has chosen:
  *
  * - The panel is open for files, and closed otherwise (`fitPanelTo`).
- * - A problem that lasts opens it (`suggestPanel`).
+ * - A problem that lasts opens it (`suggestPanel`), but only into room that the graph has already
+ *   left to another pane (`setPanelRoom`).
  * - If the page opened it, the page closes it when the replicated log needs the room
  *   (`holdPanelBack`).
  *
@@ -49,6 +50,8 @@ export interface PanelActions {
   setPanelOpen: (isOpen: boolean) => void;
   /** Opens the panel, unless the viewer has closed it. */
   suggestPanel: () => void;
+  /** Tells whether the panel can open without moving the graph. */
+  setPanelRoom: (isFree: boolean) => void;
   /** Keeps the panel from opening by itself, while the replicated log needs the room. */
   holdPanelBack: (isHeld: boolean) => void;
   /** Closes the panel and keeps it from opening by itself, or gives it back as it was. */
@@ -89,6 +92,8 @@ export function createPanelSlice(
   let sourceKind: SourceKind | undefined;
   /** The replicated log needs the panel's room. */
   let isRoomNeeded = false;
+  /** The panel would move the graph if it opened. */
+  let movesGraph = false;
   /** The page, not the viewer, decided to open the panel, so the page may close it again. */
   let isOpenedByPage = false;
   /** The panel was closed until a node's details were shown. */
@@ -134,8 +139,11 @@ export function createPanelSlice(
 
       // An exercise's task is in the panel, so opening an exercise counts as asking for the panel.
       isOpenedByPage = get().exercise === undefined;
-      const isHeldBack = isOpenedByPage && (isRoomNeeded || away !== undefined);
+      const isHeldBack = isOpenedByPage && (isRoomNeeded || movesGraph || away !== undefined);
       if (!isHeldBack) set({ tab: "incidents", panelOpen: true });
+    },
+    setPanelRoom(isFree) {
+      movesGraph = !isFree;
     },
     holdPanelBack(isHeld) {
       isRoomNeeded = isHeld;
