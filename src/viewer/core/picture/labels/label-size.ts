@@ -7,7 +7,7 @@ import { textWidth } from "./text-width.ts";
 
 export interface LabelTexts {
   readonly name: string;
-  /** What is wrong with the node, under its name; may be empty. */
+  /** What is wrong with the node, under its name; may be empty, or have several lines. */
   readonly problem: string;
   /** The node's role in words; may be empty, or have several lines. */
   readonly detail: string;
@@ -55,15 +55,19 @@ export function detailLines({ detail, term, hasTermLine }: LabelTexts): readonly
   return space === -1 ? [detail] : [detail.slice(0, space), detail.slice(space + 1)];
 }
 
+export function linesOf(text: string): readonly string[] {
+  return text === "" ? [] : text.split("\n");
+}
+
 export function labelSize(texts: LabelTexts): Size {
   const { name, problem, detail, term, hasTermLine, size } = texts;
   const small = detailSizeOf(size);
-  const widths = [problem, ...detailLines(texts)].map((line) => textWidth(line, small));
+  const widths = [...linesOf(problem), ...detailLines(texts)].map((line) => textWidth(line, small));
 
   // Leave room for the longest of the usual roles, so that an election changes no label's size.
   if (hasTermLine === true && small > DETAIL_SIZE) widths.push(textWidth("candidate", small));
   if (term !== undefined) widths.push(termChip(term, size).width);
-  const smallLines = Number(problem !== "") + (detail === "" ? 0 : detail.split("\n").length);
+  const smallLines = linesOf(problem).length + linesOf(detail).length;
   const largeLines = term !== undefined || hasTermLine === true ? 2 : 1;
 
   return {

@@ -47,9 +47,9 @@ export const VARIANTS: readonly Variant[] = [
   ...LINES.map((lines) => ({ width: 110, isRequired: true, covers: "all", lines }) as const),
 ];
 
-/** The variants that are tried first, on the side where the layout has kept room for the label. */
+/** The ways to shrink a name on the side where the layout has kept room for it. */
 export const ON_KEPT_SIDE: readonly Variant[] = [
-  ...[1, 0.85].map((font) => ({ width: Infinity, hasDetail: true, isWhole: true, font })),
+  { width: Infinity, hasDetail: true, isWhole: true, font: 0.85 },
   ...[Infinity, 130].map((width) => ({ width, hasDetail: true, font: 0.85 })),
 ];
 

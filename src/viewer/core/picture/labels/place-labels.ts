@@ -6,7 +6,7 @@
 import { type Point, type Size, clamp } from "../../base/index.ts";
 import type { CutName } from "../../cluster/index.ts";
 import type { Box, NameSide as Side, LayoutBounds } from "../layout/index.ts";
-import { DETAIL_SIZE, type LabelTexts, labelSize, lineHeightOf } from "./label-size.ts";
+import { DETAIL_SIZE, type LabelTexts, labelSize, lineHeightOf, linesOf } from "./label-size.ts";
 import {
   IN_GAPS,
   NARROWEST,
@@ -114,17 +114,12 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
   const isFirst = ({ node, side }: LabelRequest): number =>
     Number(side === "right" && isTip(node, area));
   for (const request of requests.toSorted((a, b) => isFirst(b) - isFirst(a))) {
-    const { side, shortDetail = request.detail } = request;
     const sides = orderSides(request, area);
     const place = (on: readonly Side[], variants: readonly Variant[], asked = request) =>
       placeLabel(asked, area, { near, required, placed }, on, variants);
 
-    // Try the side that the layout has reserved first, even with a smaller or cut name, because
-    // arrows pass the other sides.
     const label =
-      (side === "above" ? place([side], SLIDING) : undefined) ??
-      (side && place([side], ON_KEPT_SIDE)) ??
-      (side && place([side], ON_KEPT_SIDE, { ...request, detail: shortDetail })) ??
+      placeOnKeptSide(request, area, { near, required, placed }) ??
       place(sides, VARIANTS) ??
       (request.leastDetail ? place(sides, VARIANTS, { ...request, leastDetail: "" }) : undefined) ??
       (request.isPicked ? createLabel(request, area, sides[0] ?? "below") : undefined);
@@ -149,6 +144,35 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
   }
 
   return placed;
+}
+
+/**
+ * Tries the side that the layout has reserved, because arrows pass the others. The lines below the
+ * name give way first, and only then is the name smaller or cut.
+ */
+function placeOnKeptSide(
+  request: LabelRequest,
+  area: LabelArea,
+  neighbours: Neighbours,
+): SceneLabel | undefined {
+  const { side, problem, shortDetail: detail = request.detail } = request;
+  if (side === undefined) return undefined;
+
+  const place = (variants: readonly Variant[], lines?: Partial<Details>) =>
+    placeLabel({ ...request, ...lines }, area, neighbours, [side], variants);
+  const placeShortened = (variants: readonly Variant[]) =>
+    place(variants) ??
+    place(variants, { detail }) ??
+    place(variants, { detail, problem: breakInTwo(problem) });
+  return (
+    placeShortened(side === "above" ? SLIDING : SLIDING.slice(0, 1)) ?? placeShortened(ON_KEPT_SIDE)
+  );
+}
+
+/** Breaks a line at the first space after its first third: “not answering / the leader”. */
+function breakInTwo(line: string): string {
+  const space = line.indexOf(" ", line.length / 3);
+  return space === -1 ? line : `${line.slice(0, space)}\n${line.slice(space + 1)}`;
 }
 
 /** Places a label in the first of the `variants` for which one of the `sides` has room. */
@@ -245,12 +269,31 @@ function placeVariant(
       // in each frame.
       const texts = { node, size, name, problem, detail, term, hasTermLine };
       const label = createLabel(texts, area, side, lines, aside);
-      if (!isFree(label.box, area, obstacles, placed, node)) continue;
+      if (!isFree(label.box, area, obstacles, [], node)) continue;
+      if (placed.some((other) => collide(label, other))) continue;
       if (mayStray || isNearestToOwn(label, area, near)) return label;
     }
   }
 
   return undefined;
+}
+
+/** Whether two labels cover each other. */
+function collide(a: SceneLabel, b: SceneLabel): boolean {
+  return overlap(a.box, b.box) && partsOf(a).some((x) => partsOf(b).some((y) => overlap(x, y)));
+}
+
+/** A problem's line may be far longer than the others, and leaves room above and below it. */
+function partsOf(label: SceneLabel): readonly Box[] {
+  const { box, x, size, problem } = label;
+  if (problem === "") return [box];
+
+  const share = (labelSize({ ...label, problem: "" }).width + 2 * PAD) / (box.right - box.left);
+  const top = box.top + lineHeightOf(size);
+  return [
+    { ...box, top, bottom: top + lineHeightOf(size) * linesOf(problem).length },
+    { ...box, left: x + (box.left - x) * share, right: x + (box.right - x) * share },
+  ];
 }
 
 /** The nodes that a label must avoid, although it may cover the small ones, or all. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createPictureFixture } from "#tests/support/core/picture-fixture.ts";
 import { createSceneComposer } from "./compose-scene.ts";
-import { NODE_FLAG } from "./scene.ts";
+import { NODE_FLAG, type Scene } from "./scene.ts";
 
 describe("a problem of a node", () => {
   function shown(state: string, hasCause: boolean) {
@@ -46,3 +46,34 @@ it("names every voter inside a ring of learners", () => {
   const { labels } = createSceneComposer(fixture.eventLog)(fixture.at(0)).scene;
   expect(labels.slice(0, 7).map(({ name }) => name)).toEqual(uuids.slice(0, 7));
 });
+
+for (const size of [
+  { width: 1_280, height: 500 },
+  { width: 760, height: 512 },
+  { width: 1_160, height: 830 },
+]) {
+  it.each([3, 5, 6, 7, 9])(
+    `a long problem leaves %i names their size and side, ${size.width} px wide`,
+    (count) => {
+      const uuids = Array.from({ length: count }, (_, n) => `host-${n + 1}`);
+      const fixture = createPictureFixture([]);
+      fixture.layout.resize(size);
+      const nodes = uuids.map((uuid) => ({ uuid, state: "follower", raft: { term: 7 } }));
+      fixture.receive(0, { type: "state", nodes });
+      const compose = createSceneComposer(fixture.eventLog);
+      const looksOf = ({ labels }: Scene): readonly string[] =>
+        labels.map((each) => `${each.name} ${each.size} ${each.anchor} ${each.isAbove}`).toSorted();
+      const calm = looksOf(compose(fixture.at(0, { size })).scene);
+
+      const text = "not answering the leader";
+      for (const uuid of uuids) {
+        const lines = new Map([[uuid, { text, explainsDown: false, hasCause: false }]]);
+        const problems = { lines, composeLinks: () => undefined };
+        const { scene } = compose(fixture.at(0, { size, problems }));
+        expect(looksOf(scene)).toEqual(calm);
+        const label = scene.labels.find(({ name }) => name === uuid);
+        expect(label?.problem.replace("\n", " ")).toContain(text);
+      }
+    },
+  );
+}
