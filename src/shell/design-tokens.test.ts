@@ -20,7 +20,7 @@ function token(name: string): readonly (string | undefined)[] {
 }
 
 test("the style sheet and the picture have the same colours, in both themes", () => {
-  const { status, text, ...rest } = PALETTES.light;
+  const { status, text, paleGold: _onlyOnCanvas, ...rest } = PALETTES.light;
   for (const name of Object.keys(rest) as (keyof typeof rest)[]) {
     expect([name, ...token(name)]).toEqual([name, PALETTES.light[name], PALETTES.dark[name]]);
   }
@@ -90,6 +90,8 @@ test.each(["light", "dark"] as const)(
     }
 
     expect(contrast(inkOn("leader", palette), rgb(GOLD))).toBeGreaterThan(4.5);
+    expect(contrast(inkOn("leader", palette), rgb(palette.paleGold))).toBeGreaterThan(4.5);
+    expect(contrast(GOLD, ground)).toBeGreaterThan(1.3 * contrast(palette.paleGold, ground));
     expect(contrast(inkOn("candidate", palette), rgb(palette.status.candidate))).toBeGreaterThan(
       4.5,
     );

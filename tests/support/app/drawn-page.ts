@@ -37,9 +37,9 @@ function readHeader(truth: AppState) {
 }
 
 /** Stages the session that is in the store now. */
-export function drawnPage(store: AppStore) {
+export function drawnPage(store: AppStore, hasClicker = false) {
   const view = { layout: createLayout(), viewport: createViewport(() => true) };
-  const staged = stageSession(store.getState().session!, view);
+  const staged = stageSession(store.getState().session!, view, hasClicker);
   const teller = new SentenceTeller();
 
   return {

@@ -6,9 +6,9 @@ import type { AppState, Session } from "#workbench/app/store/index.ts";
 type View = Parameters<typeof graph.stageSession>[1];
 type Surroundings = Parameters<graph.StagedSession["compose"]>[1] & { isHidden?: boolean };
 
-export function stageSession(session: Session, view: View) {
+export function stageSession(session: Session, view: View, hasClicker = false) {
   const staged = graph.stageSession(session, view);
-  const picture = new SessionPicture(session);
+  const picture = new SessionPicture(session, () => hasClicker);
 
   return {
     ...staged,

@@ -76,7 +76,7 @@ function glyphsOf(
     const radius = Math.round(Math.max(leastRadius, nodes.radii[node] ?? 0));
     const status = nodes.status[node] ?? 0;
     const flags = (nodes.flags[node] ?? 0) & ~NODE_FLAG.labelAbove;
-    const key = (status * 512 + flags) * 64 + radius;
+    const key = (status * 1_024 + flags) * 64 + radius;
     const name = NODE_STATUSES[status] ?? "unknown";
     const sprite = known.get(key) ?? cache.glyph({ status: name, flags, radius, palette, greyed });
     known.set(key, sprite);

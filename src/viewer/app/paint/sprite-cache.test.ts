@@ -5,7 +5,7 @@ import { createSpriteCache } from "./sprite-cache.ts";
 
 const LABEL: Omit<NodeLabel, "name" | "width"> = {
   termColor: "#a596f2",
-  isTermBold: false,
+  termFill: 0.65,
   problem: "",
   problemColor: "#b84300",
   detail: "follower",

@@ -64,7 +64,7 @@ export function createSpriteCache(theme: ThemeName, pixelRatio: number) {
       const { status, flags, radius, greyed } = glyph;
       // A number is a faster key than a string, and a moving picture looks up every node per frame.
       const key =
-        ((NODE_STATUSES.indexOf(status) * 512 + flags) * 64 + radius) * 2 + Number(greyed);
+        ((NODE_STATUSES.indexOf(status) * 1_024 + flags) * 64 + radius) * 2 + Number(greyed);
       return glyphs.get(key, () =>
         square(glyphReach(radius), (context) => paintGlyph(canvasPen(context), glyph)),
       );

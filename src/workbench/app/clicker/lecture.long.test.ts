@@ -5,12 +5,14 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { fakePage } from "#tests/support/app/fake-session.ts";
 import { readRun } from "#tests/support/server/exporter-runs.ts";
 import { instant } from "#viewer/core/base/index.ts";
+import { statusOf } from "#viewer/core/cluster/index.ts";
 import { createLayout } from "#viewer/core/picture/layout/index.ts";
 import { layOut } from "#viewer/core/picture/scene/index.ts";
 import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import { findQuestions } from "#workbench/core/history/tell/questions/index.ts";
 import { readAddress } from "../browser/index.ts";
 import { momentOf } from "../graph/moment.ts";
+import { SessionPicture } from "../graph/session-picture.ts";
 import { singlesOf, unfoldedStepIndex } from "../slow-motion/folding.ts";
 import { sessionElections, watchElection, watchReturn, watchWrite } from "../slow-motion/index.ts";
 import { findLinkedReturn } from "../slow-motion/returns.ts";
@@ -209,6 +211,19 @@ test.each([
     return `${replay.title} ${layout.radius[0]} ${timers?.hasRings === true && !write}`;
   });
   expect(new Set(sizes).size).toBe(CHAPTERS.length);
+});
+
+test("an old leader is pale only once the class has been asked about it", () => {
+  const pale = screens.flatMap(({ said, ...slowMotion }) => {
+    const state = { ...whole.store.getState(), slowMotion };
+    const { hidesOutdated, cluster } = new SessionPicture(whole.live, () => false).show(
+      state,
+      false,
+    );
+    const leaders = [...cluster.nodes.values()].filter((node) => statusOf(node) === "leader");
+    return leaders.length > 1 && !hidesOutdated ? said : [];
+  });
+  expect(pale).toEqual([expect.stringContaining("No: host-5 is in term 11.")]);
 });
 
 test("each chapter begins just before the operator did what it says", () => {

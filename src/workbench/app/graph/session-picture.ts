@@ -7,11 +7,13 @@ import { drawnMomentOf } from "./moment.ts";
 export class SessionPicture {
   readonly session: Session;
   readonly #drawing: Drawing;
+  readonly #hasClicker: () => boolean;
   /** The problems that were ongoing in the last frame. */
   #problems: ReturnType<typeof ongoingProblems> | undefined;
 
-  constructor(session: Session) {
+  constructor(session: Session, hasClicker: () => boolean) {
     this.session = session;
+    this.#hasClicker = hasClicker;
     this.#drawing = new Drawing(session);
   }
 
@@ -26,13 +28,19 @@ export class SessionPicture {
     const moment = drawnMomentOf(this.session, mayWait ? this.#drawing.read(state) : { state });
     this.#problems = ongoingProblems(state, moment.at);
 
+    // A class may be asked whether an old leader is followed. The refusal of its call is the answer.
+    const step = stepInView(state);
+    const mayAsk = step !== undefined && (step.leavesOut !== undefined || this.#hasClicker());
+
     return {
       ...moment,
+      hidesOutdated: mayAsk && step.write?.return?.phase !== "refuses",
+      hidesRefusals: state.showsBallots,
       selected: state.selected,
       selectedLink: state.demo && !moment.step ? state.selectedLink?.ends : undefined,
       isDemo: state.demo !== undefined,
       hiddenKinds: state.hiddenKinds,
-      timers: stepInView(state)?.timers ?? this.session.timers,
+      timers: step?.timers ?? this.session.timers,
     };
   }
 

@@ -39,7 +39,9 @@ export function createGraphModel(deps: ModelDeps): GraphModel {
   return {
     session: () => store.getState().session,
     show(mayWait, session: Session) {
-      if (picture?.session !== session) picture = new SessionPicture(session);
+      if (picture?.session !== session) {
+        picture = new SessionPicture(session, () => readAddress().waitsForClicker);
+      }
       drawnAt = session.playheadTime();
       return picture.show(store.getState(), mayWait);
     },
@@ -117,6 +119,7 @@ const DRAWN_FIELDS = [
   "hiddenKinds",
   "theme",
   "stageOnly",
+  "showsBallots",
 ] as const satisfies readonly (keyof AppState)[];
 
 /** Whether a store update changes the picture. `drawnAt` is the instant that was last drawn. */

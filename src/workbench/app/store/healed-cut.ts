@@ -25,8 +25,24 @@ export function findHealedCut(state: AppState, now: Instant): ReportedProblem | 
 }
 
 /**
- * The problems that are ongoing at `now`, without a partition that messages already cross. That has
- * stood for its members' silence, so any that have yet to answer the leader are named instead.
+ * The problems that the graph marks. When a cut heals, its marks go at once, although its members
+ * have yet to answer the leader. One that stays silent gets its mark back.
+ */
+export function drawnProblems(state: AppState, now: Instant): readonly ReportedProblem[] {
+  const ongoing = ongoingProblems(state, now);
+  const silent = ongoing.filter(({ kind, sides }) => kind === "unreachable" || sides);
+  const healed = silent.length > 0 ? findHealedCut(state, now) : undefined;
+  const { until = now, members = [] } = healed ?? {};
+  if (healed === undefined || now - until >= CONTACT_MS) return ongoing;
+
+  const isOfCut = (problem: ReportedProblem): boolean =>
+    silent.includes(problem) && problem.members.every((uuid) => members.includes(uuid));
+  return ongoing.filter((problem) => !isOfCut(problem));
+}
+
+/**
+ * The problems by which the cluster's health is judged. A healed partition has stood for its members'
+ * silence, so any that have yet to answer the leader are named instead.
  */
 export function lastingProblems(state: AppState, now: Instant): readonly ReportedProblem[] {
   const { session } = state;

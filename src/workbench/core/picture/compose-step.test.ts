@@ -68,6 +68,10 @@ function election(more: Partial<ReplayStep> = {}, count = 3, size = WIDE) {
 const labelsOf = ({ labels }: Scene) =>
   labels.toSorted((a, b) => a.node - b.node).map(({ detail, term }) => [detail, term]);
 
+it("leaves the word for a refusal to the table beside it", () => {
+  expect(textsOf(election()(1, { hidesRefusals: true }).scene)).toEqual(["1 of 3 votes"]);
+});
+
 it("draws only the step's exchange, with the answer, the tally and all terms", () => {
   const { scene } = election()();
   expect(arrowsOf(scene)).toEqual(["n2 → n3 request-vote 2.5", "n3 ⇢ n2 request-vote-reply 4.5"]);

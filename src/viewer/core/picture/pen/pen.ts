@@ -125,10 +125,11 @@ export function paintPart(
   color: string,
   { surface, background }: Palette,
   join: NonNullable<Look["join"]> = "miter",
+  gold = GOLD,
 ): void {
   if (d === undefined) return;
   pen.path(d, {
-    fill: fill && { color, gold: GOLD, tint: color, surface, background }[fill],
+    fill: fill && { color, gold, tint: color, surface, background }[fill],
     fillAlpha: fill === "tint" ? TINT_ALPHA : 1,
     stroke: stroke === undefined ? undefined : color,
     width: stroke,

@@ -65,6 +65,19 @@ export function composeNodes(scene: Scene, input: NodeInput, hasClusterChanged: 
   if (scene.hasTimers) makeRoomForTimers(nodes);
 }
 
+/** Flags the leaders whose term is provably old: another is drawn as the leader of a newer one. */
+export function flagOutdatedLeaders({ nodes }: Scene, { cluster, layout }: NodeInput): void {
+  const terms = new Map<number, number>();
+  for (let i = 0; i < nodes.count; i++) {
+    if (NODE_STATUSES[nodes.status[i] ?? 0] !== "leader") continue;
+    const term = cluster.nodes.get(layout.uuids[i] ?? "")?.raft?.term;
+    if (term !== undefined) terms.set(i, term);
+  }
+
+  const newest = Math.max(...terms.values());
+  for (const [i, term] of terms) if (term < newest) setFlag(nodes, i, NODE_FLAG.outdated);
+}
+
 /** A node's radius on the screen, before it shrinks to make room for a timer or for votes. */
 export function fullRadius(
   { layout, camera }: Pick<NodeInput, "layout" | "camera">,

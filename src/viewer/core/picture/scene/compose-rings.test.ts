@@ -93,16 +93,6 @@ test("the current node's eye keeps off a count", () => {
   expect(hasEye(compose().scene)).toBe(true);
 });
 
-test("terms get their full colour only while running members disagree", () => {
-  const { become, compose } = stage(3, WIDE);
-  expect(compose().scene.termsDiffer).toBe(false);
-  become("node-1", "inactive", 1);
-  become("node-2", "candidate", 2);
-  expect(compose().scene.termsDiffer).toBe(true);
-  become("node-3", "follower", 2);
-  expect(compose().scene.termsDiffer).toBe(false);
-});
-
 const placesOf = ({ labels }: Scene): string[] =>
   labels.map(({ name, x, y, anchor, size }) => `${name} ${anchor} ${x} ${y} ${size}`).toSorted();
 

@@ -15,12 +15,13 @@ const STEP_FLIGHT_MS = 900;
 
 /**
  * Puts a step of slow motion into the scene. Returns a function that gives the flights of its
- * messages, beginning at an instant.
+ * messages, beginning at an instant. An arrow that `isTold` elsewhere gets no label.
  */
 export function composeStep(
   scene: Scene,
   step: ShownStep,
   layout: Layout,
+  isTold: (arrow: StepArrow) => boolean,
 ): (at: Instant) => readonly Flight[] {
   const places = {
     indexOf: (uuid: string) => layout.indexOf(uuid),
@@ -44,7 +45,11 @@ export function composeStep(
   const curves = endAtDividers(routes, scene);
   const arrows = shown.map((arrow, i) => ({ ...arrow, curve: curves[i] ?? arrow.curve }));
   scene.arrows = arrows;
-  labelStep(newBoard(scene, layout), step, arrows);
+  labelStep(
+    newBoard(scene, layout),
+    step,
+    arrows.filter((arrow) => !isTold(arrow)),
+  );
 
   return (at) => stepFlights(arrows, at, scene);
 }

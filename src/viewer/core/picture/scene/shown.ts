@@ -16,6 +16,8 @@ type OnTop = Pick<
   | "plans"
   | "held"
   | "votes"
+  | "hidesRefusals"
+  | "hidesOutdated"
   | "timers"
   | "problems"
   | "partition"

@@ -17,6 +17,8 @@ export interface Palette {
   readonly alarm: string;
   readonly good: string;
   readonly selection: string;
+  /** The disc of a leader whose term is old. The text on it is as dark as on gold. */
+  readonly paleGold: string;
   readonly status: Readonly<Record<NodeStatus, string>>;
   /**
    * The colour of text that names a status. It has more contrast than `status` where that is too
@@ -37,6 +39,7 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     alarm: "#f4803f",
     good: "#33c795",
     selection: "#eceef2",
+    paleGold: "#9c8c6c",
     status: statusColors("dark"),
     text: { ...statusColors("dark"), inactive: "#9aa1ad", ghost: "#9aa1ad" },
   },
@@ -51,6 +54,7 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     alarm: "#b84300",
     good: "#007a55",
     selection: "#1d2129",
+    paleGold: "#f8e3b8",
     status: statusColors("light"),
     text: { ...statusColors("light"), leader: "#8a5200", inactive: "#5d6470", ghost: "#5d6470" },
   },
@@ -64,13 +68,13 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
 export const TERM_COLORS: readonly string[] =
   "#a596f2 #b5d65a #4aa596 #d1917d #e6b8f8 #88a644 #b38c5c #a39d94".split(" ");
 
-/** The opacity of a term's colour where the members agree. */
+/** The opacity of a term's colour in a faded log, and in the playground while all terms agree. */
 export const TERM_TINT = 0.3;
 
-/** The opacity of a term's colour in a committed entry, which must look filled even in grey. */
+/** The opacity of a term's colour in its chip, and in a committed entry, which must look filled even in grey. */
 export const ENTRY_FILL: Readonly<Record<ThemeName, number>> = { light: 0.65, dark: 0.48 };
 
-/** Maps a term to the one whose colour it has, which differs if its own was taken. */
+/** Maps a term to the one whose colour it has: another if its own was taken, and 0 if all were. */
 export type ColorTerms = ReadonlyMap<number, number>;
 
 /** The full colour of a term. The text on it always has the light theme's ink. */

@@ -15,7 +15,7 @@ import { OverflowButton } from "../../ui/OverflowButton.tsx";
 import { LegendSigns } from "./LegendSigns.tsx";
 import { type LegendEntry, noteEntry } from "./legend-entries.ts";
 import { Legend } from "./Legend.tsx";
-import { type Marks, keyOf, marksInView, steadyEntries } from "./steady-entries.ts";
+import { type Marks, keyOf, marksInView, steadyEntries, withoutTold } from "./steady-entries.ts";
 import { useForgetting } from "./use-forgetting.ts";
 import { useRowOrder } from "./use-row-order.ts";
 
@@ -65,10 +65,13 @@ function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
   const marks = useMarksInView(stage);
   const origin = useAppStore(({ cluster }) => cluster.origin);
   const source = useAppStore(({ session }) => session?.name);
+  const showsBallots = useAppStore((state) => state.showsBallots);
 
   const [listed, setListed] = useState({ source, entries: NO_ENTRIES });
   const before = listed.source === source ? listed.entries : NO_ENTRIES;
-  const entries = isSlow ? before : steadyEntries(before, marks.listed, originTraits(origin));
+  const entries = isSlow
+    ? before
+    : withoutTold(steadyEntries(before, marks.listed, originTraits(origin)), showsBallots);
   if (!isSame(entries, before)) setListed({ source, entries });
 
   const { isDemo, isSimulation } = originTraits(origin);

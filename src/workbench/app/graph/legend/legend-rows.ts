@@ -78,7 +78,9 @@ const ORDER = [
  */
 export function kindsInView(scene: Scene, now: Instant): KindsInView {
   const { arrows, sightings, greyed, kindName, lookOf } = scene;
-  const coloured = arrows.filter(({ state }) => state === "used" && !greyed);
+  const coloured = arrows.filter(
+    ({ state, isDeciding }) => state === "used" && !greyed && !isDeciding,
+  );
   const flying = sightings?.inView("kind", now).toReversed().map(kindName) ?? [];
 
   const votes = [

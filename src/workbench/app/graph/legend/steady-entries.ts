@@ -51,11 +51,19 @@ export interface Marks {
  * have their word beside them, so that it fits and stands still.
  */
 export function marksInView(state: AppState, now: Instant, scene: Scene): Marks {
-  const drawn = legendEntries(state, now, scene);
+  const drawn = withoutTold(legendEntries(state, now, scene), state.showsBallots);
   const needed = drawn.filter((entry) => !FILLERS.has(keyOf(entry)) && lacksWord(entry, scene));
   const isLiveDemo = originTraits(state.cluster.origin).isDemo && state.slowMotion === undefined;
 
   return { drawn, needed, listed: isLiveDemo ? needed.filter(isPersistent) : drawn };
+}
+
+/** Leaves out the refusals, if the table beside the graph tells them. */
+export function withoutTold(
+  entries: readonly LegendEntry[],
+  showsBallots: boolean,
+): readonly LegendEntry[] {
+  return showsBallots ? entries.filter((entry) => keyOf(entry) !== "refused") : entries;
 }
 
 /** Whether the entry only borrows its place in a full row: a vote, or what is unusual in a demo. */
