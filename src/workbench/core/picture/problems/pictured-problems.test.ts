@@ -58,7 +58,7 @@ describe("under a member's name", () => {
     expect(linesOf(scene)).toEqual([
       "leader",
       "disk full",
-      "certificate rejected / pre-candidate",
+      "certificate\nrejected / pre-candidate",
       "unreachable",
       "slow disk / inactive for 0\u00a0s",
     ]);
