@@ -106,3 +106,27 @@ test.each([
   };
   expect(hasHappened(failure, { ...TRUTH, votes }, 5_000)).toBe(isTrue);
 });
+
+test.each([
+  ["in that term", [{ type: "stood", at: 1, member: "c", term: 2 }], true],
+  ["in another term", [{ type: "stood", at: 1, member: "c", term: 3 }], false],
+  [
+    "and won",
+    [
+      { type: "stood", at: 1, member: "c", term: 2 },
+      { type: "won", at: 2, member: "c", term: 2 },
+    ],
+    false,
+  ],
+] as const)("judges a split vote, if a rival stood %s", (_, later, isTrue) => {
+  const counts = { votes: 2, needed: 3, isCountFinal: true };
+  const failure = {
+    hindrance: "split",
+    candidate: "a",
+    voters: ["c"],
+    term: 2,
+    ...counts,
+  } as const;
+  const truth = { ...TRUTH, events: [...TRUTH.events, ...later] };
+  expect(hasHappened(failure, truth, 5_000)).toBe(isTrue);
+});

@@ -104,9 +104,12 @@ function* faultsOfAge(
   }
 }
 
-/** Whether the candidate had a round in which each of these voters did what the reason says. */
+/**
+ * Whether the candidate had a round in which each of these voters did what the reason says. A voter
+ * that has chosen a rival splits the vote even if the candidate's request never reached it.
+ */
 export function hasHappened(
-  { hindrance, candidate, voters }: RoundFailure,
+  { hindrance, candidate, voters, term: toldTerm }: RoundFailure,
   { votes = [], events }: TruePast,
   now: number,
 ): boolean {
@@ -114,18 +117,22 @@ export function hasHappened(
   if (hindrance === "silent" || hindrance === "ignored") return true;
   const cast = votes.filter(({ at }) => Math.floor(at) <= now);
   const refusals = cast.filter((each) => each.candidate === candidate && !each.isGranted);
+  const hasRefused = (voter: string, term: number): boolean =>
+    refusals.some((each) => each.voter === voter && each.term === term);
+  if (hindrance !== "split") {
+    return refusals.some(({ term }) => voters.every((voter) => hasRefused(voter, term)));
+  }
 
-  const hasChosen = (voter: string, term: number): boolean =>
-    events.some((each) => each.type === "stood" && each.member === voter && each.term === term) ||
-    cast.some(
-      (each) => each.voter === voter && each.term === term && each.isGranted && !each.isPreVote,
-    );
+  const past = events.filter(({ at }) => Math.floor(at) <= now);
+  const stands = past.filter(({ type }) => type === "stood");
+  const hasChosenRival = (voter: string, term: number): boolean =>
+    stands.some((each) => each.member === voter && each.term === term) ||
+    cast
+      .filter((each) => each.isGranted && !each.isPreVote && each.candidate !== candidate)
+      .some((each) => each.voter === voter && each.term === term);
 
-  return refusals.some(({ term }) =>
-    voters.every(
-      (voter) =>
-        refusals.some((each) => each.voter === voter && each.term === term) &&
-        (hindrance !== "split" || hasChosen(voter, term)),
-    ),
-  );
+  return stands
+    .filter(({ member, term }) => member === candidate && term === (toldTerm ?? term))
+    .filter(({ term }) => !past.some((each) => each.type === "won" && each.term === term))
+    .some(({ term }) => voters.every((voter) => hasChosenRival(voter, term)));
 }
