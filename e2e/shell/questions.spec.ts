@@ -76,4 +76,16 @@ test("nothing gives a question's answer away, but an alarm shows", async ({
     await expect(sentence).not.toHaveText(before);
   }
   await expect(dock.getByRole("button", { name: "Unfold" })).toBeDisabled();
+
+  // The ballot table has the new term, but neither its votes nor a verdict on it.
+  const table = page.getByRole("table", { name: "Who voted for whom" });
+  const votes = table.getByRole("cell", { name: "for host-2" });
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await expect(table.getByRole("columnheader").last()).toHaveText("3");
+  await expect(votes).toHaveCount(0);
+  await expect(page.getByRole("definition").first()).toContainText("A tie");
+
+  await page.keyboard.press("PageDown");
+  await expect(sentence).toContainText("Yes.");
+  await expect(votes).toHaveCount(3);
 });

@@ -4,6 +4,7 @@ import type { Scene } from "#viewer/core/picture/scene/index.ts";
 import { NODE_STATUSES, statusText } from "#viewer/core/picture/theme/index.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
 import { imageEntries } from "../graph/legend/legend-entries.ts";
+import { withoutTold } from "../graph/legend/steady-entries.ts";
 import type { ImageCaption } from "./paint-caption.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
@@ -60,7 +61,7 @@ function legendOf(state: AppState, scene: Scene | undefined): ImageCaption["lege
   const roles = NODE_STATUSES.filter((_, status) => unnamed.has(status));
 
   return [
-    ...imageEntries(state, state.session.playheadTime(), scene),
+    ...withoutTold(imageEntries(state, state.session.playheadTime(), scene), state.showsBallots),
     ...roles.map((role) => ({ type: "role", role, text: statusText(role) }) as const),
   ];
 }

@@ -77,7 +77,7 @@ it("pictures an election with its own table, whatever has happened since", () =>
   expect(tableIn(svgOf(electionImageState(page.store.getState(), election)))).toContain(verdict);
 });
 
-/** `<b>&` follows a, and both others answer it with these details. */
+/** `<b>&` stands after a has gone down, and both others answer it with these details. */
 function afterAnswers(details: unknown): AppState {
   const { app, environment, state } = startLiveApp();
   const send = (type: string, data: object): void => {
@@ -119,4 +119,12 @@ it("writes a name as text", () => {
   const svg = svgOf(afterAnswers("vote"));
   expect(svg).not.toContain("<b>");
   expect(tableIn(svg)).toMatch(/&(lt|#60);b&(gt|#62);&(amp|#38); wins/);
+});
+
+it("leaves the refusals to the table, and draws them without one", () => {
+  const state = afterAnswers("vote-refused");
+  const refusalsOf = (showsBallots: boolean) =>
+    createImageComposer(() => undefined).compose({ ...state, showsBallots }, "light")?.scene
+      .refusals.size;
+  expect([refusalsOf(true), refusalsOf(false)]).toEqual([0, 2]);
 });

@@ -95,6 +95,7 @@ export function createImageComposer(
         size,
         camera,
         theme,
+        hidesRefusals: state.showsBallots,
         selected: undefined,
         hovered: undefined,
         hiddenKinds: keepsTexts ? state.hiddenKinds : sharedKindsOf(state.hiddenKinds),
