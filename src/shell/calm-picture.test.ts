@@ -137,8 +137,12 @@ describe("a refusal", () => {
     expect(read()).toEqual(before);
   });
 
-  it("stays in an image of the graph", () => {
-    expect(imageOf(refuse(true)).labels.map(({ detail }) => detail)).toContain("refused");
+  it("stays only in an image without the table", () => {
+    const watched = refuse(true);
+    const details = () => imageOf(watched).labels.map(({ detail }) => detail);
+    expect(details()).not.toContain("refused");
+    watched.page.store.getState().setShowsBallots(false);
+    expect(details()).toContain("refused");
   });
 });
 

@@ -71,22 +71,26 @@ function momentOfStep(
     ]),
   );
   const until = Math.max(...soFar.map(({ at, shownUntil = at }) => shownUntil));
+  // Without terms, a leader that is yet to step down and win again looks like the winner.
+  const wonUntil = step === steps.at(-1) ? (span.to ?? Infinity) : until;
 
   return {
     cluster,
-    wins: findDrawnWins(session, cluster, begin, span.to ?? Infinity),
+    wins: findDrawnWins(session, cluster, begin, wonUntil),
     problems: allProblems(state),
     showsReports: false,
     hasBegun: ({ node, term, first }) =>
       first.at < begin ||
       told.has(first.record) ||
       (stood.has(`${node} ${term}`) && (term !== undefined || first.at <= until)),
-    hasLanded({ record, source, at }, { node, term }) {
+    hasLanded({ record, source, at, vote }, { node, term }) {
       if (at < begin || told.has(record)) return true;
 
       // Without a term, a ring may be that of the candidate's next round.
       const tally = term && tallies.find((each) => each.candidate === node && each.term === term);
-      return !!tally && tally.ballots.some(({ voter, vote }) => voter === source && vote);
+      return (
+        !!tally && tally.ballots.some((each) => each.voter === source && vote && each.vote === vote)
+      );
     },
   };
 }
