@@ -100,7 +100,8 @@ export function* findGivenAway(slide: Slide): Iterable<string> {
   if (question.kind === "new vote") {
     for (const voter of question.whose) {
       const { look = "empty", words } = columnOf(slide, question.laterTerm)?.cells[voter] ?? {};
-      if (look !== "empty" && look !== "away") {
+      // Its absence, or its refusal of a rival, doesn't say that it may vote.
+      if (TAKEN_PART.has(look) || look === "answered") {
         yield `${voter}'s cell of the new term says "${words}"`;
       }
     }
