@@ -186,3 +186,35 @@ test("slow motion's legend explains the vote request that flies", async ({ page,
   await plain.visit("?election=pfsd");
   await expect(page.locator(".legend-recent").getByText("request-vote")).toBeVisible();
 });
+
+test.describe("beside the ballot table", () => {
+  test.use({ hasPanel: false, viewport: { width: 1_920, height: 1_080 } });
+
+  test("a refusal is in the legend only while the table is away, and the graph stays put", async ({
+    page,
+    raftglass,
+    exporter,
+  }) => {
+    const votes = new Elections(5, true);
+    exporter.greeting = [votes.calm()];
+    await raftglass.open(exporter.address);
+    await expect(raftglass.summary).toContainText("Connected.");
+    const box = await raftglass.graph.boundingBox();
+    exporter.send(
+      votes.become(1, "inactive"),
+      ...votes.stand(2),
+      votes.refuse(3, 2),
+      ...votes.wait(),
+    );
+
+    const entry = page.locator(".legend-row").getByText("refused", { exact: true });
+    await expect(page.getByRole("table", { name: "Who voted for whom" })).toContainText("refused");
+    await expect(entry).toHaveCount(0);
+    await page.keyboard.press("v");
+    exporter.send(votes.refuse(4, 2));
+    await expect(entry).toBeVisible();
+    await page.keyboard.press("v");
+    await expect(entry).toHaveCount(0);
+    expect(await raftglass.graph.boundingBox()).toEqual(box);
+  });
+});
