@@ -1,18 +1,24 @@
 /**
  * Holds the sum of a burst, and what is said of an uncommitted entry or one with two terms, against
- * the true entries.
+ * the true entries. No two writes in view may share a name.
  */
 import { sumUpBurst } from "#workbench/app/clicker/burst-step.ts";
 import { StopFinder } from "#workbench/app/clicker/stops.ts";
 import { logInView } from "#workbench/app/replicated-log/log-in-view.ts";
 import { findDrawnWrite } from "#workbench/app/slow-motion/index.ts";
-import { type Session, situationInView } from "#workbench/app/store/index.ts";
+import { type AppState, type Session, situationInView } from "#workbench/app/store/index.ts";
 import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
 import { describeWaitingWrite } from "#workbench/app/summary/write-summary.ts";
 import { writeReplayOf } from "#workbench/app/slow-motion/writes.ts";
-import { instant } from "#viewer/core/base/index.ts";
+import { type Instant, entryOf, instant, memoizeWeak } from "#viewer/core/base/index.ts";
 import { BURST_PAUSE_MS } from "#workbench/core/history/detect/replicated-log/index.ts";
-import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
+import {
+  type EntryId,
+  type SettledWrites,
+  type WriteFacts,
+  letterOf,
+  nameIn,
+} from "#workbench/core/stream/replicated-log/index.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { endOf } from "../laws/stream.ts";
 import type { Judgement } from "./judge.ts";
@@ -66,6 +72,17 @@ export const LOGGED_CLAIMS: Readonly<Record<string, Claim>> = {
     holds: (trial, told, [index]) => index === told.entry?.index && isOpenWrite(trial, told),
   },
   "can't commit": { words: /but can't commit it/, holds: isOpenWrite },
+  // A name stands for one write, and a write has one name.
+  names: {
+    words: /^Names: /,
+    holds(_trial, { text }) {
+      const pairs = text
+        .split(" ")
+        .slice(1)
+        .map((pair) => pair.split("="));
+      return [0, 1].every((side) => new Set(pairs.map((pair) => pair[side])).size === pairs.length);
+    },
+  },
   "same entry": {
     words: /Entry \d+ is the same under terms [^:]+/,
     holds: (trial, { at }, [index = 0, ...terms]) =>
@@ -93,6 +110,7 @@ export function readLogged({ stream, entries, moments }: LoggedTrial): readonly 
   const finder = new StopFinder(live, instant(0));
   const open: { readonly entry: EntryId; readonly at: number }[] = [];
   const told: Told[] = [];
+  const firstNames = new Map<string, string>();
 
   for (let at = LOOK_EVERY_MS; at <= endOf(stream); at += LOOK_EVERY_MS) {
     viewed.show(at);
@@ -112,7 +130,11 @@ export function readLogged({ stream, entries, moments }: LoggedTrial): readonly 
     const waiting = describeWaitingWrite(state, situationInView(state, instant(at)));
     if (waiting) told.push({ text: waiting.words, at, entry: waiting.entry });
 
-    if (!moments || at % DELAY_MS !== 0) continue;
+    if (at % DELAY_MS !== 0) continue;
+    const names = listNames(state, live, instant(at), firstNames);
+    if (names.length > 0) told.push({ text: `Names: ${names.join(" ")}`, at });
+
+    if (!moments) continue;
     told.push({ text: logInView(store.getState())?.caption?.rest ?? "", at });
   }
 
@@ -142,6 +164,38 @@ export function judgeLogged(trial: LoggedTrial, told = readLogged(trial)): Judge
     }
   }
   return judgement;
+}
+
+/** As on the page, a card's write is looked up once. */
+const cardFacts = memoizeWeak(
+  (_session: Session) => new Map<SettledWrites, WriteFacts | never[]>(),
+);
+
+/** Lists the lettered writes of the grid and of the cards as `M=12/1`, also by their first names. */
+function listNames(
+  state: AppState,
+  session: Session,
+  at: Instant,
+  firstNames: Map<string, string>,
+): readonly string[] {
+  const history = replicatedLogOf(session);
+  const logs = history.logsAt(at);
+  const picture = logInView(state);
+  const inCells = (picture?.type === "cells" ? picture.rows : [])
+    .flatMap(({ cells }) => cells)
+    .flatMap(({ name, entry, overwritten }) => [name && entry, overwritten])
+    .flatMap((entry) => (entry ? { ...entry, ...nameIn(logs, entry) } : []));
+  const onCards = history
+    .lostWrites()
+    .flatMap((lost) => entryOf(cardFacts(session), lost, () => history.write(lost) ?? []));
+
+  const pairs = [...inCells, ...onCards].flatMap((write) => {
+    const name = letterOf(write, write);
+    if (name === undefined) return [];
+    const id = `${write.index}/${write.term}`;
+    return [name, entryOf(firstNames, id, () => name)].map((each) => `${each}=${id}`);
+  });
+  return [...new Set(pairs)];
 }
 
 function sumOf(session: Session, entry: EntryId, last: number): string {

@@ -4,6 +4,7 @@ import { watchLog } from "#tests/support/app/watched-log.ts";
 import { instant } from "#viewer/core/base/index.ts";
 import { snapshotOf } from "#viewer/core/cluster/index.ts";
 import type { Message, RaftFacts } from "#viewer/core/protocol/index.ts";
+import { nameText } from "#workbench/core/stream/replicated-log/index.ts";
 import { cellsPicture } from "./cells-picture.ts";
 import { originOf } from "#tests/support/core/origins.ts";
 
@@ -98,3 +99,54 @@ it("keeps a limited number of names, and the newest while an old entry is sent a
   expect(watched.history.logsAt(instant(2)).names?.size).toBeLessThan(256);
   expect(shown(watched).names?.at(-1)).toBe("400");
 });
+
+/** b holds a's writes up to `last`, and both know them to be committed. */
+function commitWrites(watched: ReturnType<typeof watchLog>, first: number, last: number, term = 2) {
+  for (let index = first; index <= last; index += 1) {
+    const lastEntries = [{ index, term, kind: "write" }];
+    const raft = { term, commitIndex: index, lastLogIndex: index, lastLogTerm: term, lastEntries };
+    for (const [uuid, state] of Object.entries({ a: "leader", b: "follower" })) {
+      const node = { uuid, state, raft };
+      watched.send(index * 5_000, { type: "nodechange", action: "update", node });
+    }
+  }
+}
+
+function nameAt({ history }: ReturnType<typeof watchLog>, index: number, term: number, at: number) {
+  return nameText(history.logsAt(instant(at * 5_000)), { index, term });
+}
+
+it("numbers a write whose letter is in view, and keeps both names", () => {
+  const watched = watch();
+  commitWrites(watched, 2, 3);
+  commitWrites(watched, 4, 4, 21);
+  expect(shown(watched, 20_000).names).toEqual(["G", "H", "H2"]);
+  expect(watched.history.write({ index: 4, term: 21 })?.ordinal).toBe(2);
+  expect(shown(watched, 15_000).names).toEqual(["G", "H"]);
+});
+
+it("uses a letter again once its write is out of view", () => {
+  const watched = watch();
+  commitWrites(watched, 2, 50);
+  expect([2, 26, 50].map((index) => nameAt(watched, index, 2, 50))).toEqual(["G", "G", "G"]);
+});
+
+it(
+  "keeps the letters of a lost write and its rival, wherever reading begins",
+  { tags: "long" },
+  () => {
+    const watched = watch();
+    watched.send(10, append(1, { kind: "write" }));
+    commitWrites(watched, 2, 30, 3);
+    const names = [nameAt(watched, 2, 2, 30), ...[2, 21, 26].map((n) => nameAt(watched, n, 3, 30))];
+    expect(names).toEqual(["G", "M", "G2", "M2"]);
+
+    for (let index = 120; index <= 2_010; index += 90) {
+      commitWrites(watched, index - 89, index, 3);
+      watched.history.logsAt(instant(index * 5_000));
+    }
+    const live = nameAt(watched, 1_989, 3, 2_010);
+    for (const at of [3, 2, 1]) watched.history.logsAt(instant(at * 5_000));
+    expect([live, nameAt(watched, 1_989, 3, 2_010)]).toEqual(["G2", "G2"]);
+  },
+);

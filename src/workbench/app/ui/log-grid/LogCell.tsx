@@ -19,10 +19,13 @@ export function LogCell({
   const { state, term, replaced, serial } = look;
   const colorTerms = useColorTerms();
   const color = term === undefined ? "unknown" : termClass(look.colorTerm ?? term, colorTerms);
+  const isLong = look.replacedLetter
+    ? look.replacedLetter.length > 1
+    : Math.max(term ?? 0, replaced ?? 0) > 9;
   const classes = [
     NO_ENTRY[state] ?? `entry-cell ${state} ${color}`,
     look.isCommitIndex && "commit",
-    Math.max(term ?? 0, replaced ?? 0) > 9 && !look.replacedLetter && "long-term",
+    isLong && "long-term",
     look.isSeveral && "several",
     look.isFaded && "faded",
     look.isCompared && "compared",

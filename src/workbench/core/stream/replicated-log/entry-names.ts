@@ -1,7 +1,6 @@
 /** What entries are called: in a cell, and in the sentence about a new leader's no-op. */
 import { displayText } from "#viewer/core/base/index.ts";
-import type { EntryName } from "#viewer/core/protocol/index.ts";
-import type { EntryId, ReplicatedLogs } from "./logs.ts";
+import type { EntryId, ReplicatedLogs, ShownName } from "./logs.ts";
 import { termInRuns } from "./term-runs.ts";
 
 export const WHY_NO_OP = "A new leader adds one.";
@@ -11,25 +10,31 @@ export function nameKey({ index, term }: EntryId): string {
   return `${index} ${term}`;
 }
 
-export function nameIn(logs: ReplicatedLogs, entry: EntryId | undefined): EntryName | undefined {
+export function nameIn(logs: ReplicatedLogs, entry: EntryId | undefined): ShownName | undefined {
   return entry && logs.names?.get(nameKey(entry));
 }
 
 /** I and O are left out, because they stand beside numbers. */
-const LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ";
+export const LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ";
 /** It shares no factor with the number of letters, so rivals differ unless 24 terms lie between. */
 const LETTERS_PER_TERM = 5;
 
 /**
  * The letter of a write without a label. It follows from index and term alone, so it is the same
  * on every screen, and for a viewer who comes late. A leader's writes run through the alphabet.
+ * A number follows if another write had that letter (`WriteOrdinals`).
  */
 export function letterOf(
   entry: EntryId,
-  { kind, label }: { readonly kind?: string | undefined; readonly label?: string | undefined } = {},
+  {
+    kind,
+    label,
+    ordinal,
+  }: { readonly [Field in keyof ShownName]?: ShownName[Field] | undefined } = {},
 ): string | undefined {
   if (kind !== "write" || label?.trim()) return undefined;
-  return LETTERS[(entry.index - 1 + LETTERS_PER_TERM * (entry.term - 1)) % LETTERS.length];
+  const letter = LETTERS[(entry.index - 1 + LETTERS_PER_TERM * (entry.term - 1)) % LETTERS.length];
+  return letter && `${letter}${ordinal ?? ""}`;
 }
 
 /**

@@ -1,4 +1,10 @@
-export { type EntryId, type MemberLog, type ReplicatedLogs, cellAt } from "./logs.ts";
+export {
+  type EntryId,
+  type MemberLog,
+  type ReplicatedLogs,
+  type ShownName,
+  cellAt,
+} from "./logs.ts";
 export { type TermRun, joined, overlay, termInRuns, within } from "./term-runs.ts";
 export type {
   AnsweredCall,
@@ -26,6 +32,7 @@ export { EntryIds } from "./entry-ids.ts";
 export type { SentSnapshot } from "./logs.ts";
 export { describeSnapshot } from "./snapshot-text.ts";
 export {
+  LETTERS,
   WHY_NO_OP,
   describeNoOp,
   entriesText,

@@ -10,6 +10,11 @@ export interface EntryId {
   readonly term: number;
 }
 
+export interface ShownName extends EntryName {
+  /** The 2 in "M2", for a write whose letter was taken. */
+  readonly ordinal?: number;
+}
+
 /** A snapshot that a leader sends or has sent. It stands for the entries up to `index`. */
 export interface SentSnapshot {
   readonly leader: string;
@@ -53,7 +58,7 @@ export interface ReplicatedLogs {
   /** The entries that any member has ever committed, as far as their terms are known. */
   readonly committed: readonly TermRun[];
   /** What the source calls the newest entries. Read it with `nameIn`. */
-  readonly names?: ReadonlyMap<string, EntryName>;
+  readonly names?: ReadonlyMap<string, ShownName>;
   /** The entries, by `nameKey`, that were sent with different ids, so that their copies may differ. */
   readonly contested?: readonly string[];
   /** The entries that were appended before the stream began, or in a gap of it. */

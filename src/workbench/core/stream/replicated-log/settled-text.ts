@@ -4,7 +4,7 @@ import { letterOf } from "./entry-names.ts";
 import type { EntryId } from "./logs.ts";
 import type { SettledWrites, WriteFacts } from "./view.ts";
 
-type Name = EntryId & Partial<Pick<WriteFacts, "kind" | "label">>;
+type Name = EntryId & Partial<Pick<WriteFacts, "kind" | "label" | "ordinal">>;
 
 const VALUE_LENGTH = 24;
 

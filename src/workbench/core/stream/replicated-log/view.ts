@@ -112,6 +112,8 @@ export interface WriteFacts extends EntryId {
   readonly kind: string | undefined;
   /** The source's own text for the entry, such as `x = 1`. */
   readonly label: string | undefined;
+  /** The 2 in "M2", for a write whose letter was taken. */
+  readonly ordinal?: number | undefined;
   /** The voters when the entry was first seen. Empty if the source hasn't named all members. */
   readonly voters: readonly string[];
   /** The member that passed the write to the leader. Absent if several requests overlapped. */

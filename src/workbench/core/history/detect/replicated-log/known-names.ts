@@ -1,27 +1,26 @@
 /** Keeps the names of the newest entries. Index and term identify an entry in every log. */
-import type { EntryName, NamedEntry } from "#viewer/core/protocol/index.ts";
-import { type EntryId, nameKey } from "../../../stream/replicated-log/index.ts";
+import { type EntryId, type ShownName, nameKey } from "../../../stream/replicated-log/index.ts";
 
 /** At least this many names are kept, and at most twice as many. */
 const NAMES_KEPT = 128;
 
 export class KnownNames {
-  #entries = new Map<string, NamedEntry>();
+  #entries = new Map<string, EntryId & ShownName>();
   /** The copy that was last handed out, until a name changes. */
-  #copy: ReadonlyMap<string, EntryName> | undefined;
+  #copy: ReadonlyMap<string, ShownName> | undefined;
 
   /** All names, as a copy that later changes don't affect. */
-  get all(): ReadonlyMap<string, EntryName> {
+  get all(): ReadonlyMap<string, ShownName> {
     this.#copy ??= new Map(this.#entries);
     return this.#copy;
   }
 
-  of(entry: EntryId): EntryName | undefined {
+  of(entry: EntryId): ShownName | undefined {
     return this.#entries.get(nameKey(entry));
   }
 
   /** Records an entry's kind and label. A field that is left out keeps its earlier value. */
-  add(entry: EntryId, { kind, label }: EntryName): void {
+  add(entry: EntryId, { kind, label }: ShownName, ordinal = 1): void {
     const key = nameKey(entry);
     const known = this.#entries.get(key);
     if ((kind ?? known?.kind) === known?.kind && (label ?? known?.label) === known?.label) return;
@@ -30,6 +29,7 @@ export class KnownNames {
       ...(known ?? entry),
       ...(kind !== undefined && { kind }),
       ...(label !== undefined && { label }),
+      ...(ordinal > 1 && { ordinal }),
     });
 
     this.#copy = undefined;

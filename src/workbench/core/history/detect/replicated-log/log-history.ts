@@ -19,6 +19,7 @@ import { evidenceBetween } from "./evidence.ts";
 import { LostWrites } from "./lost-writes.ts";
 import { ReplicationProgress, SAMPLE_MS, TREND_MS } from "./progress.ts";
 import { TapeReader, factsUntil } from "./tape-reader.ts";
+import { WriteOrdinals } from "./write-ordinals.ts";
 import { WriteWatch } from "./write-watch.ts";
 
 const NONE: LogView = { type: "none" };
@@ -41,6 +42,8 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
   readonly #lostWrites: LostWrites;
   /** When a busy cluster's bars were last worked out. */
   #barsAt = -Infinity;
+  /** The writes of a past that was rewound hold no names, so each cut of the tape begins anew. */
+  #named = { cuts: 0, ordinals: new WriteOrdinals() };
 
   constructor(journal: Journal<Status>) {
     this.#journal = journal;
@@ -151,7 +154,14 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
 
   #newReader(target: number): TapeReader {
     const { logTape, streamState } = this.#journal;
-    return new TapeReader(logTape, target, habitsOf(streamState.known.origin));
+    const { cuts } = logTape;
+    if (cuts !== this.#named.cuts) this.#named = { cuts, ordinals: new WriteOrdinals() };
+    return new TapeReader(
+      logTape,
+      target,
+      habitsOf(streamState.known.origin),
+      this.#named.ordinals,
+    );
   }
 
   /**

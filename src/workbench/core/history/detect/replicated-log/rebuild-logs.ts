@@ -30,11 +30,13 @@ import {
   impliedLeaderLog,
   wholeNumber,
 } from "../../../stream/journal/index.ts";
-import { type ExporterHabits, committedIn } from "#viewer/core/protocol/index.ts";
+import { type EntryName, type ExporterHabits, committedIn } from "#viewer/core/protocol/index.ts";
 import {
+  type EntryId,
   type SettledWrites,
   type MemberLog,
   type ReplicatedLogs,
+  letterOf,
   within,
 } from "../../../stream/replicated-log/index.ts";
 import { KnownNames } from "./known-names.ts";
@@ -42,12 +44,17 @@ import { LeaderLogs } from "./leader-logs.ts";
 import { type Runs, mergeRuns, parseLogTerms, conflictingRuns, runOf } from "./runs.ts";
 import { SentIds } from "./sent-ids.ts";
 import { RebuiltMember } from "./rebuilt-member.ts";
+import { WriteOrdinals } from "./write-ordinals.ts";
 
 /** A polled report may be this much older than a message that came before it. */
 export const POLL_DELAY_MS = 2_000;
 
-export function rebuildLogs(facts: Iterable<ReplicationFact>, habits: ExporterHabits): RebuiltLogs {
-  const logs = new RebuiltLogs(habits);
+export function rebuildLogs(
+  facts: Iterable<ReplicationFact>,
+  habits: ExporterHabits,
+  ordinals?: WriteOrdinals,
+): RebuiltLogs {
+  const logs = new RebuiltLogs(habits, ordinals);
   for (const fact of facts) logs.add(fact);
   return logs;
 }
@@ -59,8 +66,10 @@ export class RebuiltLogs {
   #leaders = new LeaderLogs();
   #ids = new SentIds();
   readonly #habits: ExporterHabits;
+  readonly #ordinals: WriteOrdinals;
 
-  constructor(habits: ExporterHabits) {
+  constructor(habits: ExporterHabits, ordinals = new WriteOrdinals()) {
+    this.#ordinals = ordinals;
     this.#habits = habits;
   }
 
@@ -169,12 +178,17 @@ export class RebuiltLogs {
     }
   }
 
-  #nameReported({ raft }: ReportFact): void {
+  #nameReported({ raft, at }: ReportFact): void {
     for (const entry of raft.lastEntries ?? []) {
       const { index } = entry;
       const [run] = this.#original(runOf(index, index, entry.term));
-      if (run !== undefined) this.names.add({ index, term: run.term }, entry);
+      if (run !== undefined) this.#name({ index, term: run.term }, entry, at);
     }
+  }
+
+  #name(entry: EntryId, name: EntryName, at: Instant): void {
+    const letter = letterOf(entry, name);
+    this.names.add(entry, name, letter ? this.#ordinals.assign(entry, letter, at, this) : 1);
   }
 
   #nameSent(call: CallFact): void {
@@ -185,7 +199,7 @@ export class RebuiltLogs {
       const term = isNamed ? this.leadersTermAt(call.term, index) : undefined;
       if (term === undefined) continue;
 
-      this.names.add({ index, term }, entry);
+      this.#name({ index, term }, entry, call.at);
       if (id !== undefined) this.#ids.add({ index, term }, id);
     }
   }

@@ -11,6 +11,7 @@ import { PartialLogs } from "./partial-logs.ts";
 import { CALM_MS, ReplicationProgress, TREND_MS } from "./progress.ts";
 import { type RebuiltLogs, rebuildLogs } from "./rebuild-logs.ts";
 import { Returns } from "./returns.ts";
+import type { WriteOrdinals } from "./write-ordinals.ts";
 
 /**
  * A new reader starts this many chunks before its target. It then knows only what a viewer who came
@@ -31,7 +32,7 @@ export class TapeReader {
   readonly #cuts: number;
 
   /** Begins some way before the fact with the number `target`. */
-  constructor(tape: LogTape, target: number, habits: ExporterHabits) {
+  constructor(tape: LogTape, target: number, habits: ExporterHabits, ordinals?: WriteOrdinals) {
     this.progress = new ReplicationProgress(habits);
     const earlier = tape.chunks.slice(0, Math.max(0, chunkOf(tape, target) - RUN_UP) + 1);
     const { at = 0, first = 0, reports = [] } = earlier.at(-1) ?? {};
@@ -39,7 +40,7 @@ export class TapeReader {
       if (at - chunk.at <= CALM_MS + TREND_MS) this.progress.jumpTo(chunk.at, chunk.reports);
     }
 
-    this.logs = rebuildLogs(reports, habits);
+    this.logs = rebuildLogs(reports, habits, ordinals);
     this.partialLogs = new PartialLogs(this.logs);
     this.returns = new Returns(this.logs);
     this.next = first;

@@ -19,6 +19,7 @@ type Single =
   | "leader"
   | "kind"
   | "label"
+  | "ordinal"
   | "voters"
   | "request"
   | "appended"
@@ -71,6 +72,7 @@ export class WriteWatch {
       leaders: new Map(this.#elected),
       kind,
       label,
+      ordinal: this.#seen.ordinal,
       voters,
       request: kind === "no-op" ? undefined : request,
       appended,
@@ -148,6 +150,7 @@ export class WriteWatch {
     const name = this.#logs.names.of(this.#entry);
     this.#seen.kind ??= name?.kind;
     this.#seen.label ??= name?.label;
+    this.#seen.ordinal ??= name?.ordinal;
   }
 
   #noteLeader(term: number, moment: MemberMoment): void {

@@ -17,9 +17,9 @@ export function drawWrite(
   told: Told,
   source: SlideSource,
 ): WriteSlide {
-  const { index, term, kind, label } = facts;
+  const { index, term, kind, label, ordinal } = facts;
   const { logs, ...slide } = slideAt(cut, source);
-  const name = { ...(kind && { kind }), ...(label && { label }) };
+  const name = { ...(kind && { kind }), ...(label && { label }), ...(ordinal && { ordinal }) };
   const names = new Map(logs.names).set(nameKey(facts), name);
 
   const members = new Map(logs.members);
