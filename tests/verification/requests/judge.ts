@@ -52,7 +52,18 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
   request: {
     words: /(?<source>n\d) pass(?:es|ed) a write to (?<target>n\d)/,
     holds: ({ request }, { source, target }) =>
-      request.source === source && request.target === target,
+      request.origin === undefined
+        ? request.source === source && request.target === target
+        : request.origin === source && request.source === target,
+  },
+  "passed on": {
+    words:
+      /(?:(?<origin>n\d) passed a write through )?(?<source>n\d)(?: passes it on)? to (?<target>n\d)/,
+    holds: ({ request }, { origin = request.origin, source, target }) =>
+      origin !== undefined &&
+      request.origin === origin &&
+      request.source === source &&
+      request.target === target,
   },
   leader: { words: /, the leader/, holds: leads },
   entries: {

@@ -18,6 +18,8 @@ export interface TrueMessage {
   readonly target: string;
   readonly details: string;
   readonly message: RaftMessage;
+  /** The member that had passed this write request to its sender. */
+  readonly origin?: string | undefined;
 }
 
 export interface Trial {
@@ -29,6 +31,10 @@ export interface Trial {
 interface Habits {
   readonly heartbeats: (typeof HEARTBEATS)[number];
   readonly hasReplies: boolean;
+  /** Replies are spelt as in `append_entries_ack`. */
+  readonly saysAck: boolean;
+  /** Each request has come to its sender from a third member. */
+  readonly passesOn: boolean;
 }
 
 /** What an exporter calls the heartbeats, if it reports them. */
@@ -60,7 +66,12 @@ export function trialOf(seed: number, isSound: boolean): Trial {
     },
   });
 
-  const habits = { heartbeats: HEARTBEATS[seed % 3], hasReplies: seed % 2 === 0 };
+  const habits = {
+    heartbeats: HEARTBEATS[seed % 3],
+    hasReplies: seed % 2 === 0,
+    saysAck: seed % 4 === 0,
+    passesOn: seed % 5 < 2,
+  };
   return { ...report(steps, habits), steps };
 }
 
@@ -79,7 +90,15 @@ function report(steps: readonly Step[], habits: Habits) {
       const details = detailsOf(message, habits);
       if (!details || (way === "received") !== details.endsWith("-reply")) continue;
       const event = { source: nameOf(message.from), target: nameOf(message.to), details };
-      messages.push({ ...event, at: add(at, { type: "event", ...event }), message });
+      const origin =
+        habits.passesOn && details === "write-request" ? findThird(step, message) : undefined;
+      if (origin) add(at, { type: "event", source: origin, target: event.source, details });
+
+      const spelt = habits.saysAck
+        ? details.replace(/^(heartbeat|append).*-reply$/, toAck)
+        : details;
+      const reportedAt = add(at, { type: "event", ...event, details: spelt });
+      messages.push({ ...event, at: reportedAt, message, origin });
     }
 
     const before = nodesAt(steps[index]!);
@@ -90,6 +109,18 @@ function report(steps: readonly Step[], habits: Habits) {
   }
 
   return { stream, messages };
+}
+
+function findThird({ hosts }: Step, { from, to }: RaftMessage): string | undefined {
+  const third = hosts.find(
+    ({ id, status, raft }) =>
+      id !== from && id !== to && status === "running" && raft.role === "follower",
+  );
+  return third && nameOf(third.id);
+}
+
+function toAck(reply: string): string {
+  return reply.replace("-reply", "-ack").replaceAll("-", "_");
 }
 
 function detailsOf({ type }: RaftMessage, { heartbeats, hasReplies }: Habits): string | undefined {

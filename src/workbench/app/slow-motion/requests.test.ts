@@ -75,6 +75,8 @@ describe("the steps", () => {
   it.each([
     ["write-request", "AppendEntries", "AppendEntriesResponse"],
     ["WriteRequest", "append_entries", "append_entries_reply"],
+    ["write-request", "append_entries", "append_entries_ack"],
+    ["write-request", "append_entries", "ack"],
   ])("are the same with %s, %s and %s", (request, call, reply) => {
     const usual = calmCluster();
     const other = calmCluster({ beat: "Heartbeat" });
@@ -88,6 +90,40 @@ describe("the steps", () => {
     expect(other.stepsOf(at)).toHaveLength(4);
     expect(other.stepsOf(at)).toEqual(usual.stepsOf(at));
     expect(requestReplayOf(other.session(), at)!.steps[1]!.messages[0]!.details).toBe(call);
+  });
+
+  it.each([
+    ["heartbeat_ack", "ack", true],
+    ["heartbeat_ack", "heartbeat_ack", false],
+    ["ok", "ok", true],
+    ["ok", "mkdir", false],
+  ])("where heartbeats get %s, take %s for an answer: %s", (usual, reply, isAnswer) => {
+    const { say, write, wait, stepsOf } = calmCluster({ beat: "" });
+    for (let round = 0; round < 8; round += 1) {
+      say("heartbeat", "ab ac ad ae");
+      say(usual, "ba ca da ea");
+      wait(0);
+    }
+    const at = write("");
+    say(reply, "ba ca da ea");
+    wait(2);
+    expect(stepsOf(at)?.[2]).toMatch(isAnswer ? /^Four followers answer/ : /^No answers/);
+  });
+
+  it("follow a write that is passed on, from either of its rows", () => {
+    const { say, write, wait, stepsOf, stops, sentence } = calmCluster();
+    const first = say("write-request", "bc");
+    const second = write();
+    wait(2);
+
+    expect(stepsOf(first)?.slice(0, 3)).toEqual([
+      "b passes a write to c.",
+      "c passes it on to a, the leader.",
+      "a sends entries to four followers.",
+    ]);
+    expect(stepsOf(second)).toEqual(stepsOf(first));
+    expect(stops()).toEqual([{ type: "request", at: first }]);
+    expect(sentence()).toMatch(/^b passed a write through c to a, the leader\. It sent entries/);
   });
 
   it("can be opened from the row of a request that calls follow, and from no other", () => {
@@ -211,6 +247,18 @@ describe("the sentence", () => {
     wait(1);
     expect(sentence()).toBe("2 write requests were sent.");
     expect([stepsOf(first), stepsOf(second), ...stops()]).toEqual([undefined, undefined]);
+  });
+
+  it.each([
+    ["_c ca", "A write was sent through c to a, the leader."],
+    ["cc ca", "c passed a write to a, the leader."],
+    ["bc dc ca ca", "2 write requests were sent."],
+    ["bc da", "2 write requests were sent."],
+  ])("counts a request once however it is passed on: %s", (pairs, words) => {
+    const { say, sentence, wait } = calmCluster();
+    say("write-request", pairs);
+    wait(2);
+    expect(sentence()).toBe(words);
   });
 
   it("leaves a steady load untold, and forgets a write after a minute", () => {

@@ -1,5 +1,5 @@
 /** Tells and replays the write requests of a source that reports no log. */
-import { type Instant, firstIndexWhere, instant } from "#viewer/core/base/index.ts";
+import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
 import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
 import type { RequestReplay } from "#workbench/core/history/tell/election-replay/index.ts";
 import {
@@ -7,6 +7,7 @@ import {
   describeExchange,
   findLastBurst,
   findRequestsAmong,
+  findWriteAt,
   readExchange,
   replayRequest,
 } from "#workbench/core/history/tell/request-replay/index.ts";
@@ -41,16 +42,20 @@ export function findLastRequest(
   if (exchange === undefined) return undefined;
 
   const words = describeExchange({ ...exchange, cluster, nameOf: memberNames(session, cluster) });
-  return { ...words, at, isAboutEntry: true, ...(exchange.calls.length > 0 && { request: at }) };
+  return {
+    ...words,
+    at,
+    isAboutEntry: true,
+    ...(exchange.calls.length > 0 && { request: burst.first.at }),
+  };
 }
 
-/** The replay of the first request that was received at this instant. */
+/** The replay of the write whose request was the first to be received at this instant. */
 export function requestReplayOf(session: Session, at: Instant): RequestReplay | undefined {
   const { journal, fullEventLog: eventLog } = session;
   const past = new PastStreamState(journal);
-  const end = eventLog.seqAt(instant(at + TOLERANCE_MS));
-  const request = [...findRequestsAmong(eventLog, eventLog.seqAt(at), end)].at(-1);
-  if (request?.at !== at || at < past.from) return undefined;
+  const request = findWriteAt(eventLog, at);
+  if (request === undefined || at < past.from) return undefined;
 
   const { cluster } = past.at(at);
   const exchange = readExchange(eventLog, request, cluster, session.liveTime());

@@ -37,7 +37,7 @@ const FIRST_REPLIES = 2;
 const REPLY_WORD = /^(?:\S+ )?(?:\S*[^a-z\s])?(?:ack|reply|resp|response)(?![a-z])/i;
 
 /** Such a name, as `append ack`, doesn't say which call it answers, so none is ever missed. */
-function soundsLikeReply(details: string): boolean {
+export function soundsLikeReply(details: string): boolean {
   return REPLY_WORD.test(details) && !namesFailure(details);
 }
 

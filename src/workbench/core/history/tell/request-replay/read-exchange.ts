@@ -6,8 +6,15 @@
 import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { type Cluster, isLeading } from "#viewer/core/cluster/index.ts";
 import type { EventLog } from "#viewer/core/event-log/index.ts";
-import { isLeaderReply, readsAsReply, usualKindOf } from "#viewer/core/protocol/index.ts";
+import {
+  isHeartbeat,
+  isLeaderReply,
+  mentionsVote,
+  readsAsReply,
+  usualKindOf,
+} from "#viewer/core/protocol/index.ts";
 import type { StepMessage } from "#viewer/core/picture/overlays/index.ts";
+import { soundsLikeReply } from "../../../stream/failure-detector/index.ts";
 import { SEARCH_LIMIT, type WriteRequest, recordAfter } from "./write-requests.ts";
 
 /** A call or an answer belongs to the exchange if it comes within this time of the request. */
@@ -22,6 +29,8 @@ export interface TimedMessage extends StepMessage {
 }
 
 export interface Exchange {
+  /** The requests that brought the write to the sender of `request`, if it was passed on. */
+  readonly earlier: readonly TimedMessage[];
   readonly request: TimedMessage;
   /** Both are empty unless the request went to a leader, and no other request overlaps it. */
   readonly calls: readonly TimedMessage[];
@@ -37,24 +46,35 @@ export interface Exchange {
 /** Reads what the event log had at `now`. `cluster` has the roles at the time of the request. */
 export function readExchange(
   eventLog: EventLog,
-  { record, at }: WriteRequest,
+  first: WriteRequest,
   cluster: Cluster,
   now: Instant,
 ): Exchange | undefined {
-  const request = messageAt(eventLog, record);
+  const leads = (uuid: string): boolean => {
+    const node = cluster.nodes.get(uuid);
+    return node !== undefined && isLeading(node);
+  };
+
+  const earlier: TimedMessage[] = [];
+  let request = messageAt(eventLog, first.record);
+  for (let { next } = first; request && next && !leads(request.target); next = next.next) {
+    earlier.push(request);
+    request = messageAt(eventLog, next.record);
+  }
   if (request === undefined) return undefined;
 
-  const { lastRequestAt, ...habits } = readHabits(eventLog, request);
-  const { calls, answers, nextRequest, isCut } = readSequel(eventLog, request, now);
+  const { at } = request;
+  const { lastRequestAt, followsCalls, ...habits } = readHabits(eventLog, request, earlier);
+  const { calls, answers, nextRequest, isCut } = readSequel(eventLog, request, now, followsCalls);
   const state = isCut ? "cut" : now > at + EXCHANGE_MS ? "over" : "open";
 
-  const target = cluster.nodes.get(request.target);
   const overlaps =
     at - lastRequestAt <= EXCHANGE_MS ||
     [...calls, ...answers].some((message) => message.record > nextRequest);
-  const isTraced = target !== undefined && isLeading(target) && !request.isLost && !overlaps;
+  const isTraced = leads(request.target) && !request.isLost && !overlaps;
 
   return {
+    earlier,
     request,
     calls: isTraced ? calls : [],
     answers: isTraced ? answers : [],
@@ -64,7 +84,11 @@ export function readExchange(
 }
 
 /** What the messages before a request show of the source's names for them. */
-function readHabits(eventLog: EventLog, { record: end, at, target: leader }: TimedMessage) {
+function readHabits(
+  eventLog: EventLog,
+  { record: end, at, target: leader }: TimedMessage,
+  earlier: readonly TimedMessage[],
+) {
   const begin = Math.max(eventLog.seqAt(instant(at - HABITS_MS)), end - SEARCH_LIMIT);
   let isWatched = at - eventLog.from >= HABITS_MS;
   let lastRequestAt = -Infinity;
@@ -72,6 +96,8 @@ function readHabits(eventLog: EventLog, { record: end, at, target: leader }: Tim
   let hasHeartbeats = false;
   let hasIdleCalls = false;
   let hadAnswers = false;
+  const counts = new Map<string, number>();
+  const count = (key: string) => counts.set(key, (counts.get(key) ?? 0) + 1);
 
   for (let record = begin; record < end; record += 1) {
     const event = eventLog.eventAt(record);
@@ -80,13 +106,17 @@ function readHabits(eventLog: EventLog, { record: end, at, target: leader }: Tim
       // A new leader, or one that was out of sight, has not shown its heartbeats yet.
       isWatched &&= !isInterruption(eventLog, record, leader);
     } else if (kind === "write-request") {
-      lastRequestAt = event.at;
+      if (!earlier.some((hop) => hop.record === record)) lastRequestAt = event.at;
     } else if (event.source === leader) {
+      count(event.target);
       if (kind === CALL && at - event.at <= EXCHANGE_MS) justCalled.add(event.target);
       hasHeartbeats ||= kind === "heartbeat";
       hasIdleCalls ||= kind === CALL && event.at - lastRequestAt > EXCHANGE_MS;
-    } else {
-      hadAnswers ||= event.target === leader && isLeaderReply(event.details);
+    } else if (event.target === leader) {
+      count(`${event.source}\n${event.details}`);
+      hadAnswers ||=
+        isLeaderReply(event.details) ||
+        (soundsLikeReply(event.details) && !mentionsVote(event.details));
     }
   }
 
@@ -94,15 +124,33 @@ function readHabits(eventLog: EventLog, { record: end, at, target: leader }: Tim
   const areNamedApart = hasHeartbeats || (isWatched && !hasIdleCalls);
   // A round of entries may be followed by an empty one, with its commit. Retries go to one follower.
   const hasEntries = areNamedApart && justCalled.size <= 1;
-  return { lastRequestAt, hasEntries, hadAnswers };
+
+  // Whatever its name, a message is a reply if its sender has sent one for each call.
+  const followsCalls = ({ source, details }: TimedMessage): boolean => {
+    const sent = counts.get(`${source}\n${details}`) ?? 0;
+    return sent > 2 && Math.abs(sent - (counts.get(source) ?? 0)) <= 1;
+  };
+  return { lastRequestAt, followsCalls, hasEntries, hadAnswers };
+}
+
+/** Whether this is an exporter's own word, which says nothing of a heartbeat or a vote. */
+function mayAnswerEntries(details: string): boolean {
+  const isOfHeartbeat = isHeartbeat(details) && !/append/i.test(details);
+  return usualKindOf(details) === undefined && !isOfHeartbeat && !mentionsVote(details);
 }
 
 /** The first call to each follower after a request, its answer, and the next request's record. */
-function readSequel(eventLog: EventLog, request: TimedMessage, now: Instant) {
+function readSequel(
+  eventLog: EventLog,
+  request: TimedMessage,
+  now: Instant,
+  followsCalls: (message: TimedMessage) => boolean,
+) {
   const leader = request.target;
   const end = recordAfter(eventLog, Math.min(now, request.at + EXCHANGE_MS));
   const calls = new Map<string, TimedMessage>();
   const answers = new Map<string, TimedMessage>();
+  const lastKinds = new Map<string, string | undefined>();
   let nextRequest = Infinity;
   let isCut = false;
 
@@ -115,10 +163,14 @@ function readSequel(eventLog: EventLog, request: TimedMessage, now: Instant) {
     const kind = usualKindOf(details);
     if (kind === "write-request") {
       nextRequest = Math.min(nextRequest, record);
-    } else if (kind === CALL && source === leader && ![leader, ""].includes(target)) {
-      if (!calls.has(target)) calls.set(target, message);
-    } else if (kind === `${CALL}-reply` && target === leader && !isLost) {
-      if (calls.has(source) && !answers.has(source)) answers.set(source, message);
+    } else if (source === leader && ![leader, ""].includes(target)) {
+      lastKinds.set(target, kind);
+      if (kind === CALL && !calls.has(target)) calls.set(target, message);
+    } else if (target === leader && !isLost && calls.has(source) && !answers.has(source)) {
+      const isOwnReply =
+        soundsLikeReply(details) || (lastKinds.get(source) === CALL && followsCalls(message));
+      const isAnswer = kind === `${CALL}-reply` || (mayAnswerEntries(details) && isOwnReply);
+      if (isAnswer) answers.set(source, { ...message, isReply: true });
     }
   }
 

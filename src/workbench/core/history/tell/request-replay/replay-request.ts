@@ -15,10 +15,12 @@ import {
 
 /** Returns undefined if no calls follow the request. */
 export function replayRequest(exchange: NamedExchange): RequestReplay | undefined {
-  const { request, calls, answers, cluster, state } = exchange;
+  const { earlier, request, calls, answers, cluster, state } = exchange;
   const [firstCall] = calls;
   if (firstCall === undefined) return undefined;
 
+  const hops = [...earlier, request];
+  const began = (earlier[0] ?? request).at;
   const stepOf = (
     { at }: TimedMessage,
     messages: readonly TimedMessage[],
@@ -26,7 +28,7 @@ export function replayRequest(exchange: NamedExchange): RequestReplay | undefine
   ): ReplayStep => ({
     kind: "write",
     at,
-    offset: at - request.at,
+    offset: at - began,
     cluster,
     changes: [],
     tallies: [],
@@ -35,9 +37,11 @@ export function replayRequest(exchange: NamedExchange): RequestReplay | undefine
     ...words,
   });
 
-  const isDrawn = ![request.target, ""].includes(request.source);
   const steps = [
-    stepOf(request, isDrawn ? [request] : [], wordRequestStep(exchange)),
+    ...hops.map((hop) => {
+      const isDrawn = ![hop.target, ""].includes(hop.source);
+      return stepOf(hop, isDrawn ? [hop] : [], wordRequestStep(exchange, hop));
+    }),
     stepOf(firstCall, calls, wordCallStep(exchange)),
   ];
 
@@ -53,7 +57,7 @@ export function replayRequest(exchange: NamedExchange): RequestReplay | undefine
 
   return {
     type: "request",
-    at: request.at,
+    at: began,
     title: "A write",
     steps,
     notes: [],

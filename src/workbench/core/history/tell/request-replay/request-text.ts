@@ -6,7 +6,7 @@ import { capital, compareNames, inWords, listOf, plural } from "#viewer/core/bas
 import { type Cluster, isLearner, leadersOf, majorityOf } from "#viewer/core/cluster/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import type { ReplayStep } from "../election-replay/index.ts";
-import type { Exchange } from "./read-exchange.ts";
+import type { Exchange, TimedMessage } from "./read-exchange.ts";
 import type { RequestBurst } from "./write-requests.ts";
 
 export type StepWords = Pick<ReplayStep, "label" | "headline" | "explanation">;
@@ -23,8 +23,10 @@ const ALIKE = "Heartbeats may look the same.";
 
 /** The sentence above the picture. */
 export function describeExchange(exchange: NamedExchange) {
-  const { calls, answers, hasEntries } = exchange;
-  const lead = wordRequest(exchange, "passed", "was sent");
+  const { earlier, request, calls, answers, hasEntries } = exchange;
+  const { source } = earlier[0] ?? request;
+  const through = earlier.map(({ target }) => target).filter((member) => member !== source);
+  const lead = wordRequest(exchange, { ...request, source }, "passed a write", "was sent", through);
   if (calls.length === 0) return { lead, rest: "" };
 
   const called = nameAll(
@@ -38,14 +40,20 @@ export function describeExchange(exchange: NamedExchange) {
   return { lead, rest: hasEntries ? rest : `${rest} ${ALIKE}` };
 }
 
-/** Counts requests and not writes, because a write that is passed on twice has two. */
+/** Counts requests and not writes, because one may fail or be repeated. */
 export function describeBurst({ count }: RequestBurst) {
   return { lead: `${count} write requests were sent.`, rest: "" };
 }
 
-export function wordRequestStep(exchange: NamedExchange): StepWords {
-  const headline = wordRequest(exchange, "passes", "is sent");
-  return { label: "A write request", headline, explanation: "" };
+export function wordRequestStep(exchange: NamedExchange, hop: TimedMessage): StepWords {
+  const isFirst = hop === (exchange.earlier[0] ?? hop);
+  const headline = wordRequest(
+    exchange,
+    hop,
+    isFirst ? "passes a write" : "passes it on",
+    "is sent",
+  );
+  return { label: isFirst ? "A write request" : "Passed on", headline, explanation: "" };
 }
 
 export function wordCallStep(exchange: NamedExchange): StepWords {
@@ -97,15 +105,21 @@ export function wordLastStep(exchange: NamedExchange): StepWords | undefined {
 }
 
 /** A source may leave out the sender, or name the leader itself for a write that it takes. */
-function wordRequest({ request, cluster, nameOf }: NamedExchange, passes: string, isSent: string) {
-  const { source, target } = request;
+function wordRequest(
+  { cluster, nameOf }: NamedExchange,
+  { source, target }: TimedMessage,
+  passes: string,
+  isSent: string,
+  through: readonly string[] = [],
+) {
   const [leader, rival] = leadersOf(cluster);
   const role = leader?.uuid === target && rival === undefined ? ", the leader" : "";
-  const to = target === "" ? "" : ` to ${nameOf(target)}${role}`;
+  const via = through.length > 0 ? ` through ${listOf(through.map((uuid) => nameOf(uuid)))}` : "";
+  const to = target === "" ? via : `${via} to ${nameOf(target)}${role}`;
 
   return [target, ""].includes(source)
     ? `A write ${isSent}${to}.`
-    : `${nameOf(source)} ${passes} a write${to || " on"}.`;
+    : `${nameOf(source)} ${passes}${to || (passes.endsWith(" on") ? "" : " on")}.`;
 }
 
 /** "b", "b and c" or "four followers". */

@@ -1,7 +1,7 @@
 /** Finds the `write-request` events in the event log, and the bursts that they form. */
-import { type Instant, firstIndexWhere, instant } from "#viewer/core/base/index.ts";
+import { type Instant, entryOf, firstIndexWhere, instant } from "#viewer/core/base/index.ts";
 import { type EventLog, RECORD, instantOfRecord } from "#viewer/core/event-log/index.ts";
-import { usualKindOf } from "#viewer/core/protocol/index.ts";
+import { IN_FLIGHT_MS, usualKindOf } from "#viewer/core/protocol/index.ts";
 import { BURST_PAUSE_MS, LONGEST_BURST_MS } from "../../detect/replicated-log/index.ts";
 
 /** No search reads more records than this. A cluster that sends so many is not quiet. */
@@ -11,12 +11,15 @@ export interface WriteRequest {
   /** The number of its record in the event log. */
   readonly record: number;
   readonly at: Instant;
+  /** The request with which its receiver passed the write on. */
+  readonly next?: WriteRequest | undefined;
 }
 
 /** Requests that follow each other without a pause. */
 export interface RequestBurst {
   readonly first: WriteRequest;
   readonly last: WriteRequest;
+  /** A request that is passed on counts once. */
   readonly count: number;
 }
 
@@ -39,15 +42,37 @@ export function* findRequestsAmong(
   }
   if (requestKinds.size === 0) return;
 
+  // By sender: the later requests that no earlier one has been found to lead to.
+  const unexplained = new Map<number | undefined, WriteRequest[]>();
   for (let record = end - 1; record >= Math.max(begin, end - SEARCH_LIMIT); record -= 1) {
     const index = eventLog.indexOf(record);
     if (!requestKinds.has(columns.kind[index]) || columns.record[index] !== RECORD.event) continue;
 
     // A request that fails may be reported a second time.
-    if (eventLog.sentAs(record) === undefined) {
-      yield { record, at: instantOfRecord(eventLog, record) };
-    }
+    if (eventLog.sentAs(record) !== undefined) continue;
+
+    const at = instantOfRecord(eventLog, record);
+    const [source, target] = [columns.source[index], columns.target[index]];
+    const later = unexplained.get(target);
+    const isPassedOn =
+      (later?.at(-1)?.at ?? Infinity) - at <= IN_FLIGHT_MS &&
+      eventLog.eventAt(record)?.outcome === "delivered";
+
+    const request = { record, at, next: isPassedOn ? later?.pop() : undefined };
+    if (source !== target) entryOf(unexplained, source, () => []).push(request);
+    yield request;
   }
+}
+
+/** The first request of the write to which the first request at this instant belongs. */
+export function findWriteAt(eventLog: EventLog, at: Instant): WriteRequest | undefined {
+  const begin = eventLog.seqAt(instant(at - BURST_PAUSE_MS));
+  const requests = [
+    ...findRequestsAmong(eventLog, begin, recordAfter(eventLog, at + BURST_PAUSE_MS)),
+  ];
+  let first = requests.findLast((request) => request.at === at);
+  for (const request of requests) if (first && request.next === first) first = request;
+  return first;
 }
 
 /**
@@ -70,7 +95,7 @@ export function findLastBurst(
     if (first.at - request.at >= BURST_PAUSE_MS) break;
     if (last.at - request.at > LONGEST_BURST_MS) return undefined;
     first = request;
-    count += 1;
+    if (request.next === undefined) count += 1;
   }
 
   const searched = recordAfter(eventLog, now) - SEARCH_LIMIT;
