@@ -32,6 +32,7 @@ export type { SnapshotIncident } from "./kinds/snapshot.ts";
 export { LEADERSHIPS_LIMIT, type Leadership, Leaderships } from "./leaderships.ts";
 export {
   LOSS_TEXTS,
+  toldLoss,
   beginsElection,
   hasOutlived,
   deposalText,

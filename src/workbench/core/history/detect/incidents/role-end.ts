@@ -15,6 +15,8 @@ export interface LeaderLoss extends NodeLoss {
   /** The higher term that the leader reported when it stepped down. */
   readonly higherTerm?: number;
   readonly deposedBy?: HigherTerm;
+  /** It `stopped answering`, and a peer reported it as inactive. The words follow that report. */
+  readonly isReportedDown?: true;
   /** Set if it may have been lost before `at`. */
   readonly isLate?: true;
   /** Set if `how` is only inferred from the messages. */

@@ -182,10 +182,8 @@ const NO_ANSWER = "stopped answering";
 /** How a leader lost its role, given its new state. Undefined if that is unknown. */
 function lossOf(after: ClusterNode | undefined): string | undefined {
   if (after === undefined) return "left";
-  if (after.hearsay) {
-    return after.hearsay.kind === "silent" || after.isInactive ? NO_ANSWER : undefined;
-  }
   if (after.isInactive) return "went down";
+  if (after.hearsay) return after.hearsay.kind === "silent" ? NO_ANSWER : undefined;
   if (isIsolated(after)) return "was cut off";
   // An unreachable leader may or may not have stepped down, so say only that it stopped answering.
   if (isUnreachable(after)) return NO_ANSWER;
