@@ -485,6 +485,14 @@ describe("“Healthy”", () => {
     expect(sentence).toContain("no member as down. Nothing shows that a majority answers it.");
   });
 
+  it("doesn't say that no member is down beside a state that it doesn't know", () => {
+    const others = { b: "follower", c: "down" };
+    const { run, report } = watch({ origin: undefined, raft: undefined, others });
+    const { sentence } = run(8, () => report("a", "leader"), []);
+    expect(sentence).toContain('the exporter reports c in the unknown state "down".');
+    expect(sentence).not.toContain("no member as down");
+  });
+
   it("names the members of which the stream shows nothing", () => {
     const { run } = watch({ others: { b: "follower", c: "running" } });
     expect(run(8).sentence).toMatch(/not checked in full: the stream doesn't show the log of c\.$/);
