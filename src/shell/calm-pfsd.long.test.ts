@@ -90,10 +90,10 @@ it("changes no term's colour while it is in view", () => {
   }
 });
 
-it("keeps each name's size and side while its neighbour isn't answering", () => {
+it("keeps each name's size and side while its neighbour gets no heartbeat", () => {
   const shown = [...between("18:04", "18:06:40"), ...between("18:07:16.3", "18:08:50")];
   const labels = shown.flatMap((frame) => frame.labels);
-  expect(labels.map(({ problem }) => problem)).toContain("not answering the leader");
+  expect(labels.map(({ problem }) => problem)).toContain("no heartbeat reaches it");
   const looks = labels.map(
     ({ name, size, anchor, isAbove }) => `${name} ${size} ${anchor} ${isAbove}`,
   );

@@ -53,8 +53,8 @@ it.each([
 
 it.each([
   ["pfsd-unreported-deaths", "host-1 leads, but writes fail: host-1 lacks a majority."],
-  ["pfsd-one-link-host-1", "host-5 leads, but host-1 is not answering the leader. With 4 of 5"],
-  ["pfsd-one-link-host-2", "host-5 leads, but host-1 is not answering the leader. With 4 of 5"],
+  ["pfsd-one-link-host-1", "host-5 leads, but no heartbeat reaches host-1. With 4 of 5"],
+  ["pfsd-one-link-host-2", "host-5 leads, but no heartbeat reaches host-1. With 4 of 5"],
   ["hashicorp-one-link", "n1 leads, but n2 is not answering the leader."],
   ["hashicorp-failing-stores", "n1 leads, but writes fail: nothing is being committed."],
   ["hashicorp-stuck-follower", "n2 leads, but n1 is 3,652 entries behind."],

@@ -76,4 +76,5 @@ it("lets a restarted member wait for the first call of a leader that it has neve
   const sentences = sentencesOf(pfsd);
   expect(sentences).toContain("host-1 has restarted in term 1, and waits for the leader.");
   expect(sentences).not.toContain("host-1 is not answering the leader.");
+  expect(sentences).not.toContain("No heartbeat reaches host-1.");
 });

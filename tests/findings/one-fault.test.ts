@@ -113,7 +113,7 @@ it("tells a real cut link once, if its follower is named first", { tags: "long" 
 
   const { problems } = answerOf(reportOfRecording(recording));
   expect(problems.map(({ from, until }) => [from < 10_000, until])).toEqual([[true, undefined]]);
-  expect(problems[0]?.sentence).toContain("host-1 hasn't answered the leader, host-5");
+  expect(problems[0]?.sentence).toContain("no heartbeat from the leader, host-5, has reached");
 });
 
 it.each([

@@ -51,7 +51,9 @@ it.each([OURS, undefined])("gives a member 5 s to answer, with the origin %j", (
   const { run } = watch(origin);
   run(3);
   expect(run(4, ["b"]).state).toBe("healthy");
-  expect(run(2, ["b"]).sentence).toContain("c is not answering the leader");
+  // Only pfsd's exporter would have shown a heartbeat that arrived.
+  const words = origin ? "no heartbeat reaches c" : "c is not answering the leader";
+  expect(run(2, ["b"]).sentence).toContain(words);
   expect(run(1).state).toBe("healthy");
 });
 

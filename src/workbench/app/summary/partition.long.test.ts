@@ -80,7 +80,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
 
 it.each([1, 2, 5])("shows one cut link as one, from host-%i", (first) => {
   expect(watch("one-link", first).between("17:19", "17:54")).toEqual([
-    `degraded | host-5 leads | host-1 is not answering the leader. host-1 is trying to be elected. ${REFUSED} | 1 links`,
+    `degraded | host-5 leads | No heartbeat reaches host-1. host-1 is trying to be elected. ${REFUSED} | 1 links`,
   ]);
 });
 

@@ -97,14 +97,12 @@ function silenceStep(found: Case): NextStep {
   const name = setup.nameOf(members[0] ?? "");
   const command = tryPort(settings.peerAddress);
   if (formerAddress === undefined) {
-    return step(
-      `From ${them}, try the peer port of ${name}. See that it runs, and look for a firewall.`,
-      command,
-    );
+    const look = found.isUnreached ? "Look" : "See that it runs, and look";
+    return step(`From ${them}, try the peer port of ${name}. ${look} for a firewall.`, command);
   }
 
-  const moved = `${name} ${tense("has just", "had just")} changed its address`;
-  const calls = `${them} may ${tense("still be calling", "have called")} the old one`;
+  const moved = `${name} ${tense("has", "had")} changed its address`;
+  const calls = `${them} ${tense("is", "was")} probably calling the old one`;
 
   return step(
     `${moved}, and ${calls}, ${displayText(formerAddress, 100)}. ` +

@@ -196,6 +196,16 @@ function indirectWords(found: Case): ProblemWords | undefined {
     return { brief: `${who} is ${label}`, label, sentence };
   }
 
+  if (found.isUnreached) {
+    const leader = tense(`the leader, ${them}, has`, `${them}, then the leader,`);
+    const why = found.formerAddress === undefined ? "" : tense(silenceReason(found), "");
+    return {
+      brief: `no heartbeat reaches ${who}`,
+      label: "no heartbeat reaches it",
+      sentence: `${who} ${tense("is", "was")} running, but no heartbeat from ${leader} reached it ${when}.${why}`,
+    };
+  }
+
   if (detail === "no replies") {
     const label = "not answering the leader";
     const unsure = tense(silenceReason(found), "");

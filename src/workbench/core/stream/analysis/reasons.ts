@@ -63,8 +63,8 @@ const BRIEF_LENGTH = 120;
 export function clausesOf(problems: readonly Problem[], cluster: Cluster): readonly string[] {
   const nameIn = ({ members: [uuid = "", second], label, brief }: Problem): string | undefined => {
     const node = second === undefined ? cluster.nodes.get(uuid) : undefined;
-    // Only clauses of the form “NAME is LABEL” can be combined.
-    return node && brief === `${nameOf(node)} is ${label}` ? nameOf(node) : undefined;
+    // Only clauses that are made of a name and a label can be combined.
+    return node && brief === clauseOf(nameOf(node), "is", label) ? nameOf(node) : undefined;
   };
 
   const alike = groupBy(problems, (each) => (nameIn(each) === undefined ? each.brief : each.label));
@@ -72,8 +72,18 @@ export function clausesOf(problems: readonly Problem[], cluster: Cluster): reado
     const names = [...new Set(same.flatMap((each) => nameIn(each) ?? []))].toSorted(compareNames);
     const who = names.length > 3 ? `${names.length} members` : listOf(names);
     const [{ brief, label }] = same;
-    return displayText(names.length > 1 ? `${who} are ${label}` : brief, BRIEF_LENGTH);
+    return displayText(names.length > 1 ? clauseOf(who, "are", label) : brief, BRIEF_LENGTH);
   });
+}
+
+/** A label that ends in “it” has the name there: “no heartbeat reaches a or b”. */
+function clauseOf(who: string, verb: string, label: string): string {
+  if (!endsInName(label)) return `${who} ${verb} ${label}`;
+  return label.slice(0, -"it".length) + who.replace(" and ", " or ");
+}
+
+function endsInName(label = ""): boolean {
+  return label.endsWith(" it");
 }
 
 /** Sums up the problems in one line for the header: “a's disk is full; c is unreachable”. */
@@ -84,6 +94,7 @@ export function briefsOf(problems: readonly Problem[], cluster: Cluster): string
   const [one] = problems;
   if (
     one?.effect === "split" ||
+    endsInName(one?.label) ||
     (one?.members.length === 0 && one.title !== one.brief) ||
     one?.title === capitalised
   ) {

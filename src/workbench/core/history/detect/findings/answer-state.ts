@@ -10,7 +10,13 @@ import {
   REPLICATION_TIMEOUT_MS,
   elapsed,
 } from "../../../stream/failure-detector/index.ts";
-import { originTraits, REACTION_MS } from "#viewer/core/protocol/index.ts";
+import {
+  IN_FLIGHT_MS,
+  LATE_REPORT_MS,
+  habitsOf,
+  originTraits,
+  REACTION_MS,
+} from "#viewer/core/protocol/index.ts";
 import { isOutOfReach } from "../../../stream/partitions/index.ts";
 import {
   type Judgement,
@@ -249,5 +255,26 @@ function silenceFinding(subject: Subject, times: ContactTimes): ReplicationFindi
     (quietSince === scan.since && sawElection);
 
   const lastSign = node.isExporter ? scan.now.at : scan.contacts.of(node.uuid)?.sentAt;
-  return silenceOf(node.uuid, led.leader, quietSince.at, isExact, lastSign);
+  const silence = silenceOf(node.uuid, led.leader, quietSince.at, isExact, lastSign);
+  return isUnreached(subject, times, lastSign) ? { ...silence, isUnreached: true } : silence;
+}
+
+/** Whether the member runs, and would have reported a call that had arrived in its silence. */
+function isUnreached(
+  { node, scan, led }: Subject,
+  { quietSince }: ContactTimes,
+  lastSign = -Infinity,
+): boolean {
+  const { reportsSince } = scan.ledger.logOf(node.uuid);
+  if (!habitsOf(scan.cluster.origin).reportsArrivals || reportsSince === undefined) return false;
+
+  // The reports of a frozen member pass for current, but only for a moment.
+  const began = quietSince.at + IN_FLIGHT_MS;
+  const runs = lastSign > began || elapsed(quietSince, scan.now) >= REPLICATION_TIMEOUT_MS;
+
+  // The answer to a first call may be reported a moment after it.
+  const { calls = [] } = led.exchanges.get(node.uuid) ?? {};
+  const [first = Infinity, ...later] = calls.filter((at) => at > began);
+  const hasMissedCall = first < scan.now.at - LATE_REPORT_MS || later.length > 1;
+  return runs && reportsSince.at <= began && !hasMissedCall;
 }

@@ -184,7 +184,7 @@ function describePartition(partition: PartitionSubject, { now, nameOf }: GroupCo
   return `${names[0]} ${was} ${probably}cut off from ${names[1]}${forLength}.`;
 }
 
-/** Names all members that stopped answering as the episode began, if there are several. */
+/** Names all members that lost contact as the episode began, if there are several. */
 function describeSilentMembers(
   { cause, incidents }: Episode,
   { nameOf }: GroupContext,
@@ -200,7 +200,7 @@ function describeSilentMembers(
   if (silences.length < 2) return undefined;
 
   const names = silences.flatMap(subjectsOf).map(nameOf).toSorted(compareNames);
-  return `${namesText(names)} stopped answering the leader.`;
+  return `${namesText(names)} lost contact with the leader.`;
 }
 
 /** Says who went away together with `first`, and how many voters that left, if that is clear. */
