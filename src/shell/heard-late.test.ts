@@ -5,7 +5,7 @@ import { toldWin } from "#tests/support/core/wins.ts";
 import { cardSentence, incidentCards } from "#workbench/app/incidents/cards/incident-cards.ts";
 import { describeElection } from "#workbench/app/summary/election-summary.ts";
 import { sessionHistory, situationInView } from "#workbench/app/store/index.ts";
-import { listedProblems } from "#workbench/app/ui/session-history.ts";
+import { listedProblems } from "#workbench/app/embed/listed-problems.ts";
 import { requireValue } from "#viewer/core/base/index.ts";
 import { describeSituation } from "#workbench/core/stream/analysis/index.ts";
 import { type Message, encode } from "#viewer/core/protocol/index.ts";

@@ -9,7 +9,7 @@ import { describeHealth } from "#workbench/app/ui/status/health.ts";
 import { ongoingProblems } from "#workbench/app/store/index.ts";
 import { encode } from "#viewer/core/protocol/index.ts";
 import { fakePage } from "#tests/support/app/fake-session.ts";
-import { listedProblems } from "#workbench/app/ui/session-history.ts";
+import { listedProblems } from "#workbench/app/embed/listed-problems.ts";
 
 const RUNS = readdirSync(new URL("../../tests/fixtures/exporter-runs", import.meta.url)).flatMap(
   (file) => /^(.*)\.ndjson\.gz$/.exec(file)?.[1] ?? [],

@@ -2,7 +2,7 @@
 import { type AppState, newestSituation, sessionHistory } from "#workbench/app/store/index.ts";
 import { replicatedLogOf } from "#workbench/app/store/replicated-log.ts";
 import { summarize } from "#workbench/app/summary/summarize.ts";
-import { listedProblems } from "#workbench/app/ui/session-history.ts";
+import { listedProblems } from "#workbench/app/embed/listed-problems.ts";
 import { connectionOf, describeHealth, buildStatusLine } from "#workbench/app/ui/status/index.ts";
 import { requireValue } from "#viewer/core/base/index.ts";
 import { LEADERS } from "#workbench/core/history/detect/tracks/index.ts";

@@ -12,7 +12,7 @@ import {
 import type { Problem } from "#viewer/core/protocol/index.ts";
 import type { EventLog } from "#viewer/core/event-log/index.ts";
 import type { AppState, AppStore } from "../store/index.ts";
-import { listedProblems } from "../ui/session-history.ts";
+import { listedProblems } from "./listed-problems.ts";
 import { type DescribedHealth, leadershipSentence, describeHealth } from "../ui/status/index.ts";
 
 type EmbedUpdate =
