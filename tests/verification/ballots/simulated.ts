@@ -6,6 +6,9 @@ import type { TruePast } from "../faults/lectures/true-past.ts";
 import { type Stream, mapMessages } from "../laws/stream.ts";
 import { type Round, Rounds, type Telling, type Trial } from "./truth.ts";
 
+/** The simulated exporter asks for roles this often. */
+const POLL_MS = 250;
+
 /** The first viewer's trial, and a late one's. Every fourth lecture has only planned changes. */
 export function lectureTrials(seed: number, source: SourceName): readonly Trial[] {
   const isPlain = source === "plain";
@@ -17,7 +20,7 @@ export function lectureTrials(seed: number, source: SourceName): readonly Trial[
   const { truth, delayMs, viewers } = play(drawLecture(seed, plan));
 
   const known = {
-    ...roundsOf(truth),
+    ...roundsOf(truth, source === "pfsd"),
     moments: truth.moments,
     handovers: truth.events.filter(({ type }) => type === "handed over"),
     delayMs,
@@ -28,7 +31,7 @@ export function lectureTrials(seed: number, source: SourceName): readonly Trial[
     .map(({ stream }) => ({ ...known, stream: isPlain ? varied(stream, seed, truth) : stream }));
 }
 
-function roundsOf(truth: TruePast): Pick<Trial, "rounds" | "preVotes"> {
+function roundsOf(truth: TruePast, isPfsd: boolean): Pick<Trial, "rounds" | "preVotes"> {
   const { events, votes = [] } = truth;
   const rounds = new Rounds();
   const preVotes = new Rounds();
@@ -39,6 +42,8 @@ function roundsOf(truth: TruePast): Pick<Trial, "rounds" | "preVotes"> {
     if (type === "sounded out") preVotes.of(term + 1).votes.push(own);
     if (type === "won") addWin(rounds.of(term), member, at, truth);
   }
+
+  if (isPfsd) for (const round of rounds.values()) guessReplies(round, truth);
 
   const counted = votes.filter(({ isCounted }) => isCounted);
   for (const { at, voter, candidate, term, isPreVote, isGranted, voterState } of votes) {
@@ -73,6 +78,19 @@ function addWin(round: Round, member: string, at: number, truth: TruePast): void
     if (target !== member || arrived?.term !== stepDown.term) continue;
     if (Math.abs(arrivedAt - until) > 1 || arrived.type === "pre-vote") continue;
     round.tellings.push({ at: until, by, how: howOf(arrived), newTerm: arrived.term });
+  }
+}
+
+/**
+ * The simulator's leader also yields to a candidate, or to a lack of answers, which pfsd's never does.
+ * The page goes by pfsd's habits, so the next reply with a newer term can't be held against it.
+ */
+function guessReplies({ term, win, tellings }: Round, { messages = [] }: TruePast): void {
+  if (win === undefined || tellings.some(({ how }) => how !== "asks")) return;
+  for (const { at, source: by, target, isReply, arrived } of messages) {
+    const isNext = target === win.member && at >= win.until - 1 && at < win.until + POLL_MS;
+    if (!isNext || !isReply || arrived === undefined || arrived.term <= term) continue;
+    tellings.push({ at, by, how: "answers", newTerm: arrived.term, isGuess: true });
   }
 }
 

@@ -198,7 +198,7 @@ export const CLAUSES: Claims<Verdict> = {
       const until = verdict.rounds[0].win?.until ?? Infinity;
       const hasLeft = ({ at, running }: TrueMoment, leader: string): boolean =>
         at >= until && running.includes(leader);
-      return until <= verdict.hearing.now ? ended(verdict, hasLeft) : "false";
+      return ended(verdict, hasLeft);
     },
   ],
   "until it handed over": [

@@ -15,6 +15,8 @@ export interface Verdict {
   readonly rest: string;
 }
 
+const HEARD = ["stood", "voted", "refused", "answered"] as const;
+
 export function judgeLeadership(
   round: TableRound,
   won: Leadership,
@@ -48,16 +50,33 @@ function describeEnd(
   const { session, cluster, nameOf } = context;
   const { incidents, elections } = sessionHistory(session);
   const outages = incidents.filter((each) => each.type === "leaderless");
+  // An outage from which the leader returned did not end its lead.
   const { lost } =
-    [...elections.map((each) => ({ lost: each.lost, begin: each.from })), ...outages].find(
-      ({ lost: each, begin }) =>
-        each?.uuid === won.uuid && begin >= won.begin && begin <= (won.end ?? 0) + LATE_REPORT_MS,
+    [
+      ...elections.map(({ incident, lost: each, from }) => ({
+        ...incident,
+        lost: each,
+        begin: from,
+      })),
+      ...outages,
+    ].find(
+      (each) =>
+        each.lost?.uuid === won.uuid &&
+        each.begin >= won.begin &&
+        each.begin <= (won.end ?? 0) + LATE_REPORT_MS &&
+        !("hasReturned" in each),
     ) ?? {};
   if (lost?.transferredTo !== undefined) return text.untilIt(summaryText.handedOver);
 
+  // A leader that was away had lost the lead before it met the newer term, which a replay may not reach.
   const stepDown = stepDownOf(won, session, cluster);
-  if (stepDown === undefined || lost?.how === "was cut off") {
-    return lost ? text.untilIt(lossText(lost)) : "";
+  const { deposedBy, raft } = cluster.nodes.get(won.uuid) ?? {};
+  const wasAway = lost?.how === "was cut off" || lost?.how === "went inactive";
+  if (stepDown === undefined || wasAway || ((deposedBy ?? raft)?.term ?? 0) < stepDown.newTerm) {
+    // A plain exporter may list a dead leader as a follower. One that has answered since is alive.
+    const isHeard = rounds.some((round) => findVoters(round, ...HEARD).includes(won.uuid));
+    const isListed = lost?.how === "stepped down" && won.term === undefined && !isHeard;
+    return lost ? text.untilIt(lossText(isListed ? { how: "was demoted" } : lost)) : "";
   }
 
   // The member that brings the news need not have begun that term.
@@ -108,6 +127,7 @@ function isShort(round: TableRound): boolean {
 function findHindrance(round: TableRound): keyof typeof text.hindrances | undefined {
   const absent = findVoters(round, "down", "frozen", "cut off", "no voter");
   if (round.ballots.size - absent.length < (round.needed ?? 0)) return "absent";
+  if (round.isAsking && !isShort(round)) return undefined;
   if (round.counts.length > 1) return "split";
   return findVoters(round, "refused").length > 0 ? "refused" : undefined;
 }
