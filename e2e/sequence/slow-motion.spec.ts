@@ -87,6 +87,9 @@ test("the latest messages leave during slow motion, and return after it", async 
     later(1_500),
   );
 
+  // The ballot table has their place after a win, until the viewer asks for them.
+  await expect(page.getByRole("table", { name: "Who voted for whom" })).toBeVisible();
+  await page.keyboard.press("v");
   await expect(pane).toContainText(toldWin("node-2", { shownBy: "change" }));
 
   await button(page, text.watch).click();

@@ -85,7 +85,7 @@ export const BALLOT_LAWS: Readonly<Record<string, Law>> = {
   /** Without terms, the steps and the table count the same failed rounds. */
   *rounds({ ballots, sentence }) {
     const [, told] = /^(This|\d+) rounds? shows? no winner/.exec(sentence) ?? [];
-    if (ballots === undefined || told === undefined) return;
+    if (ballots?.hasTerms !== false || told === undefined) return;
 
     const count = ballots.columns.at(-1)?.last;
     if (count !== (Number(told) || 1)) yield `the table has ${count} rounds`;

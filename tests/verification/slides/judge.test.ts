@@ -63,7 +63,16 @@ const PLANTED_BALLOTS: readonly (readonly [law: string, readonly Slide[]])[] = [
   ["ahead", [{ ...request, ballots: win.ballots }]],
   ["filled", [{ ...win, ballots: request.ballots }]],
   ["kept", [request, { ...request, ballots: cause.ballots }]],
-  ["rounds", [{ ...request, sentence: "9 rounds show no winner." }]],
+  [
+    "rounds",
+    [
+      {
+        ...request,
+        ballots: { ...request.ballots!, hasTerms: false },
+        sentence: "9 rounds show no winner.",
+      },
+    ],
+  ],
   [
     "question",
     [
