@@ -52,7 +52,7 @@ describe("a step-down", () => {
   it("names the reply that caused it, for 4 s", () => {
     const { read, stepDown } = afterDeposal();
     expect(read(3_900)).toEqual([`a stepped down: ${ANSWERED}`]);
-    expect(stepDown()?.by).toEqual({ uuid: "e", how: "answers", kind: "heartbeat-reply" });
+    expect(stepDown()?.by).toEqual({ uuid: "e", how: "answers" });
     read(200);
     expect(stepDown()).toBeUndefined();
   });

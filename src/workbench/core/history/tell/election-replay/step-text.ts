@@ -133,8 +133,8 @@ export function describeChange(
 
 function verbOf({ node, before, after }: ChangeRecord, lost: Election["lost"]): string {
   if (after === undefined) return "leaves the cluster";
-  if (after.hearsay) return after.isInactive ? "does not answer" : "is no longer followed";
   if (after.isInactive) return isFrozen(after) ? "is frozen" : "goes down";
+  if (after.hearsay) return "is no longer followed";
   if (before?.isInactive === true) return "is back";
 
   const was = before ?? after;
