@@ -7,8 +7,16 @@ const nodes = [
   { uuid: "c", commonName: "node-3", addr: "10.0.0.3:4000", state: "follower" },
 ];
 
+// Browsers let any site's page connect. Admit only pages on loopback or on the exporter's own host.
+function verifyClient({ origin, req }, answer) {
+  const page = URL.parse(origin)?.hostname ?? "";
+  const isLoopback = /^(localhost|127(\.\d+){3}|\[::1\])$/.test(page);
+  const isOwn = page === URL.parse(`http://${req.headers.host}`)?.hostname;
+  answer(origin === undefined || isLoopback || isOwn, 403);
+}
+
 const port = Number(process.env.EXPORT_PORT ?? 10100);
-const server = new WebSocketServer({ host: "127.0.0.1", port });
+const server = new WebSocketServer({ host: "127.0.0.1", port, verifyClient });
 server.on("listening", () => console.log(`Exporting at ws://127.0.0.1:${server.address().port}`));
 server.on("connection", (viewer) => {
   viewer.on("error", () => viewer.terminate());
