@@ -86,7 +86,8 @@ type Node struct {
 	// State is polled from one goroutine. It may wait for Raft's locks.
 	State func() State
 	// Follow passes a peer's reports, as its ServeReports sends them, to receive until ctx ends.
-	// It returns ErrNoExporter if the peer has none. If nil, reports use the export port.
+	// It sends the peer its ReportsKey, and returns ErrNoExporter if the peer has no exporter or
+	// refuses. If nil, reports use the export port.
 	Follow func(ctx context.Context, peer Member, receive func([]byte)) error
 	// TermAt reads an entry's term from the log, in State's goroutine. It may be nil.
 	TermAt func(index uint64) (term uint64, ok bool)
@@ -115,7 +116,7 @@ type Options struct {
 	PeerAddress func(Member) string
 	// Logf is log.Printf by default.
 	Logf func(format string, args ...interface{})
-	// Token, if set, is required of viewers and peers on the export port. All members share it.
+	// Token, if set, is required of viewers and peers. All members share it.
 	Token string
 	// TokenFile names a file that holds the token, and wins over Token.
 	TokenFile string
@@ -153,6 +154,8 @@ type Exporter struct {
 	directory atomic.Value
 
 	leaderContact atomic.Value
+
+	isTokenUnusable bool // The operator asked for a token, but it is invalid or can't be read.
 }
 
 // New returns an exporter that can be given to Raft's hooks before the node exists.
@@ -172,7 +175,7 @@ func New() *Exporter {
 }
 
 // Start begins to export; call it once. If the port or the token can't be used it returns the
-// error, but still reports to the peers that reach it through ServeReports.
+// error. Without the port it still reports through ServeReports; without the token, to nobody.
 func (e *Exporter) Start(node Node, options Options) error {
 	if options.Listen == "" {
 		options.Listen = ":" + strconv.Itoa(DefaultPort)
@@ -185,6 +188,8 @@ func (e *Exporter) Start(node Node, options Options) error {
 	var err error
 	if e.token, err = readToken(options); err == nil {
 		listener, err = listen(options.Listen)
+	} else {
+		e.isTokenUnusable = true
 	}
 	if err == nil {
 		e.address = listener.Addr().String()
@@ -200,6 +205,11 @@ func (e *Exporter) Start(node Node, options Options) error {
 		e.spawn(e.announceAliases)
 	}
 	return err
+}
+
+// IsReporting says whether peers can get this member's reports, even though Start has failed.
+func (e *Exporter) IsReporting() bool {
+	return atomic.LoadInt32(&e.running) == 1 && !e.isTokenUnusable
 }
 
 // Address returns the host:port where the exporter listens.

@@ -22,13 +22,24 @@ const (
 	reportsPath       = "/reports"
 )
 
-// ErrNoExporter means that a member answers, but exports nothing.
+// ErrNoExporter means that a member answers, but exports nothing to us.
 var ErrNoExporter = errors.New("the member has no exporter")
 
 var errSilent = errors.New("the member is silent")
 
-// ServeReports sends this member's reports to a peer until ctx ends or send fails.
-func (e *Exporter) ServeReports(ctx context.Context, send func([]byte) error) error {
+// ServeReports sends this member's reports to a peer until ctx ends or send fails. key is what the
+// peer has sent, from its ReportsKey. A wrong one gets ErrNoExporter, since after any other error
+// the peer would show this member as unreachable.
+func (e *Exporter) ServeReports(ctx context.Context, key string, send func([]byte) error) error {
+	// Start sets the token, so it is read only once the exporter runs.
+	if atomic.LoadInt32(&e.running) == 0 || !e.acceptsKey(key) {
+		return ErrNoExporter
+	}
+	return e.sendReports(ctx, send)
+}
+
+// sendReports is for a peer that has been admitted.
+func (e *Exporter) sendReports(ctx context.Context, send func([]byte) error) error {
 	if atomic.LoadInt32(&e.running) == 0 {
 		return ErrNoExporter
 	}

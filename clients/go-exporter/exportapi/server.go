@@ -85,7 +85,7 @@ func (e *Exporter) handle(w http.ResponseWriter, r *http.Request) {
 		e.serveFacts(w, r)
 	case r.URL.Path == reportsPath:
 		e.upgrade(w, r, func(ctx context.Context, send func([][]byte) error) error {
-			return e.ServeReports(ctx, func(report []byte) error {
+			return e.sendReports(ctx, func(report []byte) error {
 				return send([][]byte{[]byte(string(report) + "\n")})
 			})
 		})

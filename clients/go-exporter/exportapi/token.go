@@ -1,12 +1,15 @@
-// The optional shared token that guards the export port. It is passed like that of Raftglass's relay.
+// The optional shared token. The export port takes it as Raftglass's relay does, and reports that
+// travel another way need a key that is derived from it.
 
 package exportapi
 
 import (
 	"bytes"
+	"crypto/hmac"
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/binary"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io/ioutil"
@@ -55,6 +58,25 @@ func decodeText(data []byte) string {
 		units = append(units, order.Uint16(data[i:]))
 	}
 	return string(utf16.Decode(units))
+}
+
+// ReportsKey returns what Follow must send to that peer, for its ServeReports; "" without a token.
+// It reveals nothing of the token, and opens neither an export port nor another member's reports.
+// Members are upgraded one by one, so it must stay the same in every release.
+func (e *Exporter) ReportsKey(peer Member) string {
+	if e.token == "" {
+		return ""
+	}
+	digest := hmac.New(sha256.New, []byte(e.token))
+	digest.Write([]byte("raftglass reports of " + peer.ID))
+	return hex.EncodeToString(digest.Sum(nil))
+}
+
+func (e *Exporter) acceptsKey(key string) bool {
+	if e.isTokenUnusable {
+		return false
+	}
+	return e.token == "" || hmac.Equal([]byte(key), []byte(e.ReportsKey(e.node.Self)))
 }
 
 // isAuthorized takes no cookie, which browsers would send to every other port of the host.

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/net/context"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
 )
 
 // pfsd has no hook for calls, so the exporter changes its gRPC service before it is registered.
@@ -27,6 +28,9 @@ var raftService grpc.ServiceDesc
 
 // Reports travel on the Raft port, with its TLS settings, as the Data of SnapshotRequests.
 const reportsMethod = "ExportReports"
+
+// With a token, the call for reports has the exporter's ReportsKey in this header.
+const keyHeader = "export-key"
 
 func init() {
 	err := exportapi.DefineFlags(flag.CommandLine, "PFSD_", func(flags *exportapi.Flags) {
@@ -53,14 +57,20 @@ func runExporter(exporter *exportapi.Exporter, flags *exportapi.Flags) {
 	options := flags.Options()
 	options.Logf = func(format string, args ...interface{}) { log.Warn(fmt.Sprintf(format, args...)) }
 	self := exportapi.Member{ID: globals.ThisNode.UUID, Address: net.JoinHostPort(globals.ThisNode.IP, globals.ThisNode.Port)}
+	follow := func(ctx stdcontext.Context, peer exportapi.Member, receive func([]byte)) error {
+		return followReports(withKey(ctx, exporter.ReportsKey(peer)), peer, receive)
+	}
 	node := exportapi.Node{
-		System: "pfsd", Self: self, State: readRaftState, Follow: followReports, CallLeader: callLeader,
+		System: "pfsd", Self: self, State: readRaftState, Follow: follow, CallLeader: callLeader,
 		TermAt: readEntryTerm, EntryAt: readEntry,
 	}
-	if err := exporter.Start(node, options); err != nil {
-		log.Warn("The exporter can't listen, so this daemon can be watched only through its peers:", err)
-	} else {
+	switch err := exporter.Start(node, options); {
+	case err == nil:
 		log.Info("The exporter listens on", exporter.Address())
+	case exporter.IsReporting():
+		log.Warn("The exporter can't listen, so this daemon can be watched only through its peers:", err)
+	default:
+		log.Warn("The exporter refuses all viewers and peers:", err)
 	}
 	// pfsd often hangs while it shuts down. Report that it is inactive, then free the port.
 	<-globals.Quit
@@ -129,7 +139,7 @@ func hookRaftService(exporter *exportapi.Exporter) {
 	raftService.Streams = append(raftService.Streams, grpc.StreamDesc{
 		StreamName: reportsMethod, ServerStreams: true,
 		Handler: func(_ interface{}, stream grpc.ServerStream) error {
-			err := exporter.ServeReports(stream.Context(), func(report []byte) error {
+			err := exporter.ServeReports(stream.Context(), keyIn(stream.Context()), func(report []byte) error {
 				return stream.SendMsg(&rpb.SnapshotRequest{Data: report})
 			})
 			if err == exportapi.ErrNoExporter {
@@ -138,6 +148,20 @@ func hookRaftService(exporter *exportapi.Exporter) {
 			return nil
 		},
 	})
+}
+
+func withKey(ctx context.Context, key string) context.Context {
+	if key == "" {
+		return ctx
+	}
+	return metadata.NewContext(ctx, metadata.Pairs(keyHeader, key))
+}
+
+func keyIn(ctx context.Context) string {
+	if headers, _ := metadata.FromContext(ctx); len(headers[keyHeader]) > 0 {
+		return headers[keyHeader][0]
+	}
+	return ""
 }
 
 func followReports(ctx stdcontext.Context, peer exportapi.Member, receive func([]byte)) error {
