@@ -3,12 +3,15 @@ import { appendFileSync, mkdirSync, readFileSync, readdirSync, writeFileSync } f
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
-import type { Page, TestInfo } from "@playwright/test";
+import type { Locator, Page, TestInfo } from "@playwright/test";
 import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
 import { logsText } from "#diagnosis/app/logs.text.ts";
+import { liveLinkText } from "#workbench/app/share/export.text.ts";
 import { startText } from "#workbench/app/start/start.text.ts";
+import { factsAt, fetchWithToken } from "#tests/support/server/printed-link.ts";
 import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
+import { copied, sharePanel } from "../support/saving.ts";
 
 const OUTAGES = fileURLToPath(new URL("../../tests/fixtures/logs/outages/", import.meta.url));
 const TIME = /\d{4}([-/])\d\d[-/]\d\d([T ])\d\d:\d\d:\d\d/;
@@ -107,6 +110,70 @@ test("the card of a followed log leads to the line that says why", async ({
   const around = (await opening).getByRole("region", { name: logsText.around });
   await expect(around.locator("[aria-current=true]")).toContainText("SIGTERM received");
   await command.stop();
+});
+
+test.describe("the live link of followed logs", () => {
+  test.use({ permissions: ["clipboard-read", "clipboard-write"] });
+
+  function follow(info: TestInfo, ...words: readonly string[]): Promise<Command> {
+    const { files } = new Replay("pfsd-no-majority", "02:11:03", info);
+    return Command.start("-f", ...files, "--host=0.0.0.0", "--port=0", "--export-port=0", ...words);
+  }
+
+  /** Opens a card that cites a line, and returns its links. */
+  async function linksToLines(page: Page): Promise<Locator> {
+    const card = cardsOf(page).filter({ hasText: "birch was shut down" });
+    await card.getByRole("button").first().click();
+    await expect(card).toContainText(/line \d+/);
+    return card.getByRole("link");
+  }
+
+  test("shows the cluster, and opens no log", async ({ page, browser }, info) => {
+    const command = await follow(info);
+    await page.goto(command.page);
+    const line = await (await linksToLines(page)).first().getAttribute("href");
+    const log = new URL(line ?? "").searchParams.get("recording") ?? "";
+    const link = await copied(page, liveLinkText.copy);
+    await expect(page.getByText(liveLinkText.copied(false))).toBeVisible();
+    expect((await fetchWithToken(log, command.page)).status).toBe(200);
+    expect((await fetchWithToken(log, link)).status).toBe(401);
+
+    // The student's browser has the token of an earlier start, which the new one must replace.
+    const student = await browser.newPage();
+    await student.goto(new URL(link).origin);
+    await student.evaluate(() => localStorage.setItem("raftglass.tokens", '{"/":"outdated"}'));
+    await student.goto(link);
+    await expect(await linksToLines(student)).toHaveCount(0);
+    await student.goto(new URL(link).origin);
+    await expect(await linksToLines(student)).toHaveCount(0);
+    await student.close();
+    await command.stop();
+  });
+
+  test("doesn't replace the owner's token, but gives way to it", async ({ page }, info) => {
+    const command = await follow(info);
+    const { viewerToken = "" } = await factsAt(command.page);
+    const link = command.page.replace(command.token, viewerToken);
+    await page.goto(link);
+    await expect(await linksToLines(page)).toHaveCount(0);
+
+    for (const address of [command.page, link, new URL(link).origin]) {
+      await page.goto(address);
+      await expect((await linksToLines(page)).first()).toBeVisible();
+    }
+    await command.stop();
+  });
+
+  test("says that the logs are open with --no-token", async ({ page }, info) => {
+    const command = await follow(info, "--no-token");
+    await page.goto(command.page);
+    await expect((await linksToLines(page)).first()).toBeVisible();
+    expect(await copied(page, liveLinkText.copy)).not.toContain("token");
+    await expect(page.getByText(liveLinkText.copied(true))).toBeVisible();
+    await sharePanel(page).getByRole("button", { name: liveLinkText.show }).click();
+    await expect(page.getByRole("dialog", { name: liveLinkText.title })).toContainText("the logs");
+    await command.stop();
+  });
 });
 
 test("an outage of etcd is as long as it was", async ({ page, plain }, info) => {

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import type { Page } from "@playwright/test";
 import { headerText } from "#workbench/app/header/header.text.ts";
 import { liveLinkText as text, shareText } from "#workbench/app/share/export.text.ts";
+import { factsAt, tokenIn } from "#tests/support/server/printed-link.ts";
 import { expectAccessible } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
@@ -66,7 +67,7 @@ test("a phone watches a relay from the projector's QR code alone", async ({
   await expect(page).toHaveURL(/\/\?projector=?$/);
 });
 
-test("the token is in the live link, and in nothing else that the page makes", async ({
+test("the viewer's token is only in the live link, and the owner's in nothing", async ({
   page,
   raftglass,
   exporter,
@@ -76,7 +77,9 @@ test("the token is in the live link, and in nothing else that the page makes", a
   await expect(raftglass.badge).toHaveText("live");
 
   const link = await copied(page, text.copy);
-  expect(link).toContain(token);
+  const viewerToken = tokenIn(link);
+  expect(viewerToken).toMatch(/^[0-9a-f]{32}$/);
+  expect(link).not.toContain(token);
   await sharePanel(page).getByRole("button", { name: text.show }).click();
   expect(await scan(page)).toBe(link);
   await page.keyboard.press("Escape");
@@ -92,7 +95,9 @@ test("the token is in the live link, and in nothing else that the page makes", a
     page.url(),
     await page.content(),
   ];
-  expect(outputs.findIndex((output) => output.includes(token))).toBe(-1);
+  for (const secret of [token, viewerToken]) {
+    expect(outputs.findIndex((output) => output.includes(secret))).toBe(-1);
+  }
 });
 
 test("a relay on loopback has no QR code, and says what to do", async ({
@@ -103,7 +108,8 @@ test("a relay on loopback has no QR code, and says what to do", async ({
   const relay = await start("relay", exporter.address);
   await page.goto(relay.page);
   await expect(raftglass.badge).toHaveText("live");
-  expect(await copied(page, text.copy)).toBe(relay.page);
+  const { viewerToken = "" } = await factsAt(relay.page);
+  expect(await copied(page, text.copy)).toBe(relay.page.replace(relay.token, viewerToken));
   await expect(page.getByText(text.copiedOwn)).toBeVisible();
 
   await sharePanel(page).getByRole("button", { name: text.show }).click();

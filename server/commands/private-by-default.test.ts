@@ -154,6 +154,69 @@ describe("on loopback", () => {
   });
 });
 
+describe("the viewer's token", () => {
+  async function viewersLink(printed: string, address = printed): Promise<string> {
+    const link = new URL(address);
+    link.searchParams.set("token", (await factsAt(printed)).viewerToken ?? "");
+    return link.href;
+  }
+
+  it.each([
+    ["--follow", "LOG"],
+    ["show", "-"],
+  ])("opens the facts and the stream of %s %s, but no log", { tags: "long" }, async (...words) => {
+    const { page, stream, file } = await start(...words, ...PORTS);
+    const { log = "", ...others } = await factsAt(page);
+    const link = await viewersLink(page);
+    expect(await factsAt(link)).toEqual(others);
+    expect(JSON.stringify(others)).not.toContain(tokenIn(page));
+    await (await watch(await viewersLink(page, stream))).received(1);
+
+    const path = log.endsWith("/") ? log + encodeURIComponent(file) : log;
+    expect((await fetchWithToken(path, link)).status).toBe(401);
+    expect(await statusOf(`${path}?token=${tokenIn(link)}`, link)).toBe(401);
+    expect((await fetchWithToken(path, page)).status).toBe(200);
+  });
+
+  it("opens no file, and doesn't reveal its name", async () => {
+    const link = await viewersLink((await start("LOG", ...PORTS)).page);
+    expect(JSON.stringify(await factsAt(link))).not.toContain("private.log");
+    for (const path of ["/opened/1/private.log", "/opened/1/other.log"]) {
+      expect((await fetchWithToken(path, link)).status, path).toBe(401);
+    }
+  });
+
+  it("gets none of a demo's actions", async () => {
+    const { page } = await start("demo", "--require-token", ...PORTS);
+    const link = await viewersLink(page);
+    expect([(await factsAt(page)).demo, (await factsAt(link)).demo]).toEqual(["/demo/", undefined]);
+    expect((await fetchWithToken("/demo/", page)).status).toBe(200);
+    expect((await fetchWithToken("/demo/", link)).status).toBe(401);
+  });
+
+  it("lets another command watch a relay by the live link", { tags: "long" }, async () => {
+    const { page } = await start("relay", (await startExporter()).address, ...PORTS);
+    const { out } = await runCommand(["status", await viewersLink(page), "--for=1"]);
+    expect(out).toContain("node-a");
+  });
+
+  it("is the same at each start with RAFTGLASS_TOKEN, and in each release", async () => {
+    setVariable("RAFTGLASS_TOKEN", FIXED);
+    const { page } = await start("demo", ...PORTS);
+    expect((await factsAt(`${page}?token=${FIXED}`)).viewerToken).toBe(
+      "902a825ce84851dc0927f69a18e9cabc",
+    );
+  });
+
+  it("doesn't exist with --no-token", async () => {
+    const facts = await factsAt((await start("LOG", "--no-token", ...PORTS)).page);
+    expect([facts.viewerToken, facts.query]).toEqual([
+      undefined,
+      expect.stringContaining("private"),
+    ]);
+  });
+});
+
 it("the page's own files hold no token, address or file name", async () => {
   const { address } = await startExporter(EXPORTERS_TOKEN);
   for (const what of ["LOG", `${address}?token=${EXPORTERS_TOKEN}`]) {

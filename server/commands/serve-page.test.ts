@@ -93,6 +93,7 @@ it("tells the page a named exporter, and a path through this server", async () =
     isOwn: false,
     pages: [],
     needsToken: true,
+    viewerToken: expect.stringMatching(/^[0-9a-f]{32}$/) as string,
     through: [{ path: "through/1/other.test%3A7", isOnlyWay: false }],
   });
 });

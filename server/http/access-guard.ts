@@ -1,9 +1,10 @@
 /**
  * The rules for who may connect. A wrong Host header reveals DNS rebinding, where another site's
  * name points at this machine; a wrong Origin header reveals another site's page; and the token
- * keeps out everybody who lacks the printed link, even on this machine.
+ * keeps out everybody who lacks the printed link, even on this machine. That is the owner's token.
+ * The page's live link has a viewer's token instead, which only lets its holder watch.
  */
-import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
+import { createHash, createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { hostname as machineName } from "node:os";
@@ -18,7 +19,7 @@ interface GuardOptions {
   readonly hosts: readonly string[];
   /** Other origins whose pages may connect. */
   readonly origins: readonly string[];
-  /** The token that viewers need; absent if none is needed. */
+  /** The owner's token; absent if none is needed. */
   readonly token?: string;
   /** The user chose the token, so it is not printed. */
   readonly tokenIsKnown?: boolean;
@@ -29,10 +30,14 @@ export interface AccessGuard {
   hostOf(header: string | undefined): string | undefined;
   /** Whether a page of that origin may connect to a server that was reached as `host`. */
   allowsOrigin(origin: string | undefined, host: string): boolean;
-  /** The token that viewers need; undefined if none is needed. */
+  /** The owner's token; undefined if none is needed. */
   readonly token: string | undefined;
-  /** Whether the request has the token, or needs none. */
+  /** The token for links that go to others; undefined if none is needed. */
+  readonly viewerToken: string | undefined;
+  /** Whether the request may watch: it has one of the two tokens, or needs none. */
   isAuthorized(address: string | undefined, headers: IncomingHttpHeaders): boolean;
+  /** Whether the request may also read files: it has the owner's token, or needs none. */
+  isOwner(address: string | undefined, headers: IncomingHttpHeaders): boolean;
   /** The address to print, with the token unless the user chose it. */
   linkTo(address: string): string;
 }
@@ -52,6 +57,11 @@ export function createAccessGuard(allowed: GuardOptions): AccessGuard {
 
   // A server on all interfaces accepts any IP address as Host, since DNS rebinding needs a name.
   const anyAddress = isWildcard(host);
+
+  const viewerToken = token === undefined ? undefined : deriveViewerToken(token);
+  const isOwner: AccessGuard["isOwner"] = (address, headers) =>
+    token === undefined || requestHasToken(token, address, headers);
+
   return {
     hostOf(header) {
       const name =
@@ -71,8 +81,11 @@ export function createAccessGuard(allowed: GuardOptions): AccessGuard {
       return isLoopbackHost(hostname) || hostname === reachedAs;
     },
     token,
+    viewerToken,
     isAuthorized: (address, headers) =>
-      token === undefined || requestHasToken(token, address, headers),
+      isOwner(address, headers) ||
+      (viewerToken !== undefined && requestHasToken(viewerToken, address, headers)),
+    isOwner,
     linkTo(address) {
       if (token === undefined || allowed.tokenIsKnown === true) return address;
       const url = new URL(address);
@@ -158,6 +171,15 @@ const VALID_TOKEN = /^[A-Za-z0-9_-]{16,128}$/;
 /** It is hexadecimal, because terminals and chats may cut a final `-` or `_` off a link. */
 export function randomToken(): string {
   return randomBytes(RANDOM_BYTES).toString("hex");
+}
+
+/**
+ * The owner's token can't be worked out from the result. Classes keep their links, so a fixed token
+ * must give the same result in every release.
+ */
+function deriveViewerToken(token: string): string {
+  const digest = createHmac("sha256", token).update("raftglass viewer").digest();
+  return digest.subarray(0, RANDOM_BYTES).toString("hex");
 }
 
 /** Checks a token that the user chose. The error never repeats it. */

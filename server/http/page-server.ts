@@ -1,6 +1,6 @@
 /**
- * Serves the built page to anybody. Only those with the token get the rest: what the page should
- * show, the user's files, relayed streams and the demo's actions.
+ * Serves the built page to anybody. What the page should show, and relayed streams, need a token.
+ * The user's files and the demo's actions need the owner's.
  */
 import { createReadStream } from "node:fs";
 import { readFile, readdir, stat } from "node:fs/promises";
@@ -114,9 +114,10 @@ export async function openPageServer(
     const isAuthorized = guard.isAuthorized(request.url, request.headers);
     if (isAuthorized && answerPrivate(request, response, access.value.host)) return undefined;
 
-    // A stranger gets the same answer for every path, so that it reveals no file's name.
+    // All but the owner get the same answer for every path, so that it reveals no file's name.
+    const isOwner = guard.isOwner(request.url, request.headers);
     const refuse = (refusal: PlainResponse): void =>
-      sendPlainResponse(response, isAuthorized ? refusal : NEEDS_TOKEN);
+      sendPlainResponse(response, isOwner ? refusal : NEEDS_TOKEN);
     if (!isReading(request)) return refuse(METHOD_NOT_ALLOWED);
     if (asksForFacts(request)) return refuse(NEEDS_TOKEN);
 
@@ -174,7 +175,7 @@ export async function openPageServer(
 /** Returns false, having sent nothing, if the request is for none of its paths. */
 type PrivateHandler = (request: IncomingMessage, response: ServerResponse, host: string) => boolean;
 
-/** Answers all that needs the token. */
+/** Answers all that needs a token. */
 function createPrivateHandler(options: PageServerOptions): PrivateHandler {
   const { guard, audience, passed, demo, files, outerHosts } = options;
   const answerDemo = demo && createDemoHandler(demo);
@@ -182,6 +183,7 @@ function createPrivateHandler(options: PageServerOptions): PrivateHandler {
   const factsFor = (request: IncomingMessage, host: string): ServerFacts => ({
     ...options.factsFor(host),
     needsToken: guard.token !== undefined,
+    viewerToken: guard.viewerToken,
     pages: (outerHosts?.() ?? []).map((name) => `http://${name}:${request.socket.localPort}/`),
     through: passed?.streams,
     demo: demo && isFromThisMachine(request, host) ? DEMO_PATH : undefined,
@@ -191,18 +193,20 @@ function createPrivateHandler(options: PageServerOptions): PrivateHandler {
   return (request, response, host) => {
     const path = pathOf(request);
     const isPost = request.method === "POST";
-    const file = files?.get(path);
+    const isOwner = guard.isOwner(request.url, request.headers);
+    const file = isOwner ? files?.get(path) : undefined;
 
     if (audience && isPost && path === `/${SHOWN_PATH}`) {
       audience.onPageShown();
       response.writeHead(204).end();
-    } else if (answerDemo && path.startsWith(DEMO_PATH)) {
+    } else if (answerDemo && isOwner && path.startsWith(DEMO_PATH)) {
       answerDemo(request, response, host);
     } else if (isPost && passed?.streams.some((stream) => path === `/${stream.path}`) === true) {
       void passed.answer(request, response);
     } else if (isReading(request) && asksForFacts(request)) {
       response.writeHead(200, { "Content-Type": "application/json", "Cache-Control": "no-store" });
-      response.end(JSON.stringify(factsFor(request, host)));
+      const facts = factsFor(request, host);
+      response.end(JSON.stringify(isOwner ? facts : factsForViewer(facts)));
     } else if (isReading(request) && file !== undefined) {
       void sendFile(response, file);
     } else {
@@ -211,6 +215,11 @@ function createPrivateHandler(options: PageServerOptions): PrivateHandler {
 
     return true;
   };
+}
+
+/** Leaves out what only the owner can open, so that a viewer's page doesn't offer it. */
+function factsForViewer(facts: ServerFacts): ServerFacts {
+  return { ...facts, log: undefined, query: undefined, demo: undefined };
 }
 
 function pathOf({ url = "" }: IncomingMessage): string {

@@ -16,6 +16,8 @@ export interface ServerFacts {
   /** Those exporters are the server itself and its peers, so they take its token. */
   readonly isOwn?: boolean;
   readonly needsToken?: boolean;
+  /** A command's token for links that go to others. It opens these facts and the stream, but no file. */
+  readonly viewerToken?: string | undefined;
   /** The page's addresses for other machines, likeliest first. */
   readonly pages?: readonly string[];
   /** A daemon saw no proxy, so the page may also connect to members that join later. */

@@ -23,7 +23,8 @@ export function LiveLinkButtons() {
   const copy = async (): Promise<void> => {
     const { forOthers, own } = readLiveLinks(store.getState());
     if (await copyText(forOthers[0] ?? own)) {
-      store.getState().showNotice(forOthers.length > 0 ? text.copied : text.copiedOwn);
+      const notice = forOthers.length > 0 ? text.copied(hasOpenLogs()) : text.copiedOwn;
+      store.getState().showNotice(notice);
     } else {
       setShown(true);
     }
@@ -65,7 +66,7 @@ export function LiveLinkDialog({ onClose }: { onClose: () => void }) {
       )}
       <div className="live-link-end line">
         <p className="small muted">
-          {chosen === undefined ? text.isOwn : text.whoCanWatch(serverFacts().log !== undefined)}
+          {chosen === undefined ? text.isOwn : text.whoCanWatch(hasOpenLogs())}
         </p>
         {forOthers.length > 1 && (
           <select
@@ -103,12 +104,18 @@ function HostAdvice({ watched }: { watched: string }) {
   );
 }
 
+/** With `--no-token`, whoever knows the server's address can read its files. */
+function hasOpenLogs(): boolean {
+  const { needsToken, log, query } = serverFacts();
+  return needsToken !== true && (log ?? query) !== undefined;
+}
+
 function readLiveLinks(state: AppState): LiveLinks {
   const server = serverFacts();
   const { exporter } = readAddress();
   const named = exporter === undefined ? undefined : exportersIn(exporter);
 
-  // The server's token opens its files too, so it stays out of a link to somebody else's exporter.
+  // A link to somebody else's exporter must not open the server's own stream.
   const served = exportersIn(server.exporter);
   const needsToken = named?.some((url) => served.includes(url) || takesServerToken(url)) ?? true;
 
@@ -116,6 +123,7 @@ function readLiveLinks(state: AppState): LiveLinks {
     page: linkPageOf(state).href,
     server,
     named: named?.map(withKeptToken),
-    token: needsToken ? serverAccess.getState().token : undefined,
+    // A daemon serves no files, and has only one token.
+    token: needsToken ? (server.viewerToken ?? serverAccess.getState().token) : undefined,
   });
 }

@@ -99,6 +99,10 @@ export const shareText = {
   failed: "It could not be saved.",
 };
 
+function whoCanWatch(hasOpenLogs: boolean): string {
+  return `Anyone who has this link can watch${hasOpenLogs ? ", and read the logs in full" : ""}.`;
+}
+
 /** Texts of the link with which others watch the live cluster. */
 export const liveLinkText = {
   title: "Watch live",
@@ -107,11 +111,10 @@ export const liveLinkText = {
   code: "QR code of the live link",
   address: "Address of this computer",
   isCopied: "Copied",
-  copied: "Live link copied. Anyone who has it can watch.",
+  copied: (hasOpenLogs: boolean) => `Live link copied. ${whoCanWatch(hasOpenLogs)}`,
   copiedOwn: "Live link copied. It opens only on this computer; see “QR code…”.",
   isOwn: "Until then, the live link opens only on this computer.",
-  whoCanWatch: (hasLogs: boolean) =>
-    `Anyone who has this link can watch${hasLogs ? ", and read the logs in full" : ""}.`,
+  whoCanWatch,
   restart:
     "Other devices can’t reach this server, so there is no QR code. If it has a proxy, open the " +
     "page there. Otherwise, restart it so that it listens on all addresses, as in:",

@@ -12,7 +12,7 @@ export interface LiveLinkFacts {
   readonly server: ServerFacts;
   /** The exporters that the viewer has named instead of the server's, with their tokens. */
   readonly named: readonly string[] | undefined;
-  /** The server's token, if the streams need it. */
+  /** The server's token for viewers, if the streams need it. */
   readonly token: string | undefined;
 }
 

@@ -92,6 +92,14 @@ export async function admitToken(offered: string | undefined): Promise<Admission
     // This throws if the server is gone, and the offline copy has answered with the page itself.
     const facts = (await response.json()) as ServerFacts;
     const token = facts.needsToken === true ? candidate : undefined;
+
+    // A viewer's token gives way to another stored one that still works, since that is the owner's.
+    const stored = storage?.read() ?? token;
+    if (token !== undefined && token === facts.viewerToken && token !== stored) {
+      const admission = await admitToken(stored);
+      if (admission !== "refused") return admission;
+    }
+
     if (token !== undefined) storage?.write(token);
     serverAccess.setState({ facts: asSeenByPage(facts), token, isRefused: false });
     return "admitted";
