@@ -86,14 +86,15 @@ it("makes no rivals of candidates that come from different rounds, and share no 
   expect(columns().at(-1)).toMatch(/^Round 3: .* \| down,,,for itself,for d$/);
 });
 
-it("gives an answer without a term to no term whose requests were repeated much later", () => {
+it("gives an answer without a term to no old term, if the candidate's new one is reported after it", () => {
   const { says, sends, stands, pass, columns } = watch(true);
   says("a", "inactive");
   stands("b", 2);
   pass(3_000);
   sends("b", "c", "request-vote");
   sends("c", "b", "vote-granted");
-  expect(columns().at(-1)).toMatch(/^Term 2: .* \| down,for itself,,,$/);
+  says("b", "candidate", 3);
+  expect(columns()[1]).toMatch(/^Term 2: .* \| down,for itself,\?,\?,\?$/);
 });
 
 it("finds no fault with a term that may still be won, behind that of a member which ran ahead", () => {
