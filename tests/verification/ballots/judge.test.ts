@@ -77,6 +77,22 @@ it("notices false reasons", () => {
   ]);
 });
 
+it("reads the claims that no run stages", () => {
+  const spoil = withColumns(({ heading, cells }) => ({
+    cells: cells.map((cell) => (cell.look === "voted" ? { ...cell, before: "lost, for" } : cell)),
+    ...(heading === "Before" && { rest: ", until it was deposed by a higher term" }),
+  }));
+  const sentence =
+    "Unlike in Raft, a pfsd leader refuses to vote, and stays. " +
+    "Unlike in Figure 2, etcd ignores candidates while it has a leader.";
+  expect(mistakesWith((screen) => ({ ...spoil(screen), sentence }))).toEqual([
+    "cell: a lost vote",
+    "reason: a leader that stays",
+    "reason: candidates that are ignored",
+    "verdict: until it was deposed",
+  ]);
+});
+
 it("fails on words that it can't read", () => {
   const spoil = withColumns(({ rest }) => ({ rest: `${rest}, by a whisker` }));
   expect(

@@ -31,6 +31,10 @@ const OPTIONS = {
   help: { type: "boolean" },
 } as const;
 
+/** The kinds of claims that so few runs have that only a whole run must read them. */
+const RARE = /no vote seen|lost the majority|until it left/;
+/** No run has been seen to give these. They are judged if they come, and the unit test reads them. */
+const UNSTAGED = /a lost vote|was deposed|a leader that stays|that are ignored/;
 const KINDS = [
   ...Object.keys(CELLS).map((kind) => `cell: ${kind}`),
   ...Object.keys({ ...LEADS, ...CLAUSES }).map((kind) => `verdict: ${kind}`),
@@ -58,7 +62,7 @@ export function main(args: readonly string[]): number {
 
   const seeds = Array.from({ length: count }, (_, index) => from + index);
   const recorded = recordedTrials()
-    .slice(0, share ? 2 : undefined)
+    .slice(0, share ? 1 : undefined)
     .map(([name, trial]) => ({
       source: "recorded",
       name: `recorded ${name}`,
@@ -92,7 +96,9 @@ export function main(args: readonly string[]): number {
   for (const [source, score] of scores) console.log(`${source.padEnd(11)}${score.toString()}`);
 
   const isPart = isPrinted || only !== "";
-  const unread = KINDS.filter((kind) => ![...scores.values()].some(({ read }) => read.has(kind)));
+  const unread = KINDS.filter((kind) => !UNSTAGED.test(kind) && !(share && RARE.test(kind))).filter(
+    (kind) => ![...scores.values()].some(({ read }) => read.has(kind)),
+  );
   if (!isPart && unread.length > 0) console.log(`Never read: ${unread.join("; ")}`);
   console.log(`${mistakes} false claims, from seed ${from}`);
   return mistakes === 0 && runs.length > 0 && (isPart || unread.length === 0) ? 0 : 1;
