@@ -56,7 +56,11 @@ it("notices a vote for the wrong member", () => {
 
 it("notices votes and a win that are ahead of the picture", () => {
   let last: Screen["table"];
-  Array.from(judge(TRIAL, (screen) => ((last = screen.table), screen)));
+  mistakesWith((screen) => {
+    last = screen.table;
+    return screen;
+  });
+
   const early = mistakesWith(({ table, sentence }) => ({ table: table && last, sentence }));
   expect(early).toEqual(expect.arrayContaining(["cell: for another", "verdict: wins"]));
 });
@@ -78,9 +82,9 @@ it("notices false reasons", () => {
 });
 
 it("reads the claims that no run stages", () => {
-  const spoil = withColumns(({ heading, cells }) => ({
+  const spoil = withColumns(({ cells }) => ({
     cells: cells.map((cell) => (cell.look === "voted" ? { ...cell, before: "lost, for" } : cell)),
-    ...(heading === "Before" && { rest: ", until it was deposed by a higher term" }),
+    rest: ", until it was deposed by a higher term",
   }));
   const sentence =
     "Unlike in Raft, a pfsd leader refuses to vote, and stays. " +

@@ -11,7 +11,11 @@ const MEMBERS = ["a", "b", "c", "d", "e"];
 function watch(hasTerms = false) {
   const { store, advance } = fakePage();
   let now = 0;
-  const send = (message: Message): void => advance((now += 1), encode(message));
+  const pass = (ms: number, wire?: string): void => {
+    now += ms;
+    advance(now, wire);
+  };
+  const send = (message: Message): void => pass(1, encode(message));
   const nodeOf = (uuid: string, state: string, term: number) => ({
     uuid,
     commonName: uuid,
@@ -24,7 +28,7 @@ function watch(hasTerms = false) {
   const sends = (source: string, targets: string, details: string): void => {
     for (const target of targets) send({ type: "event", source, target, details });
   };
-  const pass = (ms: number): void => advance((now += ms));
+
   const stands = (name: string, term = 1): void => {
     says(name, "candidate", term);
     sends(name, MEMBERS.join("").replace(name, ""), "request-vote");
