@@ -71,8 +71,9 @@ function momentOfStep(
     ]),
   );
   const until = Math.max(...soFar.map(({ at, shownUntil = at }) => shownUntil));
+  const isLast = step === steps.at(-1);
   // Without terms, a leader that is yet to step down and win again looks like the winner.
-  const wonUntil = step === steps.at(-1) ? (span.to ?? Infinity) : until;
+  const wonUntil = isLast ? (span.to ?? Infinity) : until;
 
   return {
     cluster,
@@ -86,8 +87,9 @@ function momentOfStep(
     hasLanded({ record, source, at, vote }, { node, term }) {
       if (at < begin || told.has(record)) return true;
 
-      // Without a term, a ring may be that of the candidate's next round.
-      const tally = term && tallies.find((each) => each.candidate === node && each.term === term);
+      // Without a term, a ring may be that of the candidate's next round, until the last step.
+      const tally =
+        (term ?? isLast) && tallies.find((each) => each.candidate === node && each.term === term);
       return (
         !!tally && tally.ballots.some((each) => each.voter === source && vote && each.vote === vote)
       );
