@@ -55,9 +55,8 @@ export function paintBallots(
 
     for (const [line, row] of rows.entries()) {
       pane.member(row, box);
-      for (let place = 0; place < COLUMNS; place += 1) {
-        const { cells, isRun = false } = columns[place] ?? {};
-        paintCell(pane, cells?.[line], isRun, cellBox(box, place, COLUMNS));
+      for (const [place, { cells, isRun }] of columns.entries()) {
+        paintCell(pane, cells[line], isRun, cellBox(box, place, COLUMNS));
       }
       box.y += box.height + GAP;
     }
