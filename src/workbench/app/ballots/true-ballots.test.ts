@@ -66,6 +66,14 @@ it("has no round for a “candidate” that only asks for pre-votes, and dates i
   expect(columns().at(-1)).toMatch(/^Round 1: Voting.* \| down,for itself,,,$/);
 });
 
+it("quotes no answer to a pre-vote, whatever its spelling", () => {
+  const { says, sends, columns } = watch();
+  says("a", "inactive");
+  says("b", "candidate");
+  sends("c", "b", "response_pre_vote");
+  expect(columns()).toHaveLength(1);
+});
+
 it("calls nobody cut off from a candidate that is cut off too", () => {
   const { says, sends, pass, columns } = watch(true);
   says("d", "follower|isolated");
