@@ -206,7 +206,7 @@ describe("two candidacies without terms", () => {
     (role) => {
       expect(fold([...first, change("b", role)])).toEqual([
         "b is a candidate. b sends “pick-me” to 3 nodes.",
-        "This round shows no winner.",
+        "The voting shows no winner.",
         "d is a candidate. d sends “pick-me” to c.",
       ]);
     },
@@ -215,7 +215,7 @@ describe("two candidacies without terms", () => {
   test("a candidate is a rival only until it gives up", () => {
     const stood = change("b", "candidate");
     expect(fold([stood])).toEqual(["d is a candidate. d sends “pick-me” to c."]);
-    expect(fold([stood, change("b", "follower")])[0]).toBe("This round shows no winner.");
+    expect(fold([stood, change("b", "follower")])[0]).toBe("The voting shows no winner.");
   });
 });
 

@@ -111,7 +111,7 @@ export function describeRun(run: readonly Round[], nameOf: NameOfUuid): Partial<
   const first = run[0]?.term ?? 0;
   const areAllLost = run.every(({ isLost, term }, n) => isLost && term === first + n);
   const which = nameRounds(run);
-  const show = plural(run.length, "shows", "show");
+  const show = run.length > 1 && run[0]?.term !== undefined ? "show" : "shows";
 
   return {
     label: `${which}: ${areAllLost ? "nobody wins" : "no winner seen"}`,
@@ -123,9 +123,8 @@ export function describeRun(run: readonly Round[], nameOf: NameOfUuid): Partial<
 function nameRounds(run: readonly Round[]): string {
   const first = run[0]?.term;
   const last = run.at(-1)?.term;
-  if (first === undefined || last === undefined) {
-    return run.length === 1 ? "This round" : `${run.length} rounds`;
-  }
+  // Without terms, a step may hold several of the ballot table's rounds, so it doesn't count them.
+  if (first === undefined || last === undefined) return "The voting";
   return run.length === 1 ? `Term ${first}` : `Terms ${first}–${last}`;
 }
 
