@@ -73,3 +73,14 @@ for (const colorScheme of ["light", "dark"] as const) {
     expect(await goldInPng(page)).toBeGreaterThan(1.8 * oneLeader);
   });
 }
+
+test("the image has no table once the viewer has switched it off", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await watchVoting(raftglass, exporter);
+  await page.keyboard.press("v");
+  await expect(tableOf(page)).toHaveCount(0);
+  expect(await savedTable(page)).toBe("");
+});

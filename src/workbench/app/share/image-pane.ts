@@ -16,11 +16,12 @@ const LETTERS = 12;
 
 /**
  * Returns the state with `showsBallots` as it is for its image. The share panel may have taken the
- * table's place on the page, so a table that is due counts as shown, unless that place is folded away.
+ * table's place on the page, so a table that is due or chosen counts as shown, unless that place is folded away.
  */
 export function withPaneOfImage(state: AppState): AppState {
   const isFolded = hasReplicatedLog(state) && !wantsLog(state);
-  const isWanted = state.showsBallots || (!isFolded && findTurn(state) === "ballots");
+  const isWanted =
+    state.showsBallots || (!isFolded && (state.wantsBallots ?? findTurn(state) === "ballots"));
   const hasColumns = isWanted && (ballotsPicture(state, LETTERS)?.columns.length ?? 0) > 0;
   return { ...state, showsBallots: hasColumns };
 }

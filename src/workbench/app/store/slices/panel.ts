@@ -37,6 +37,8 @@ export interface PanelState {
   readonly wholeSentence: string | undefined;
   /** Whether the ballot table is beside the graph, so that nothing else need repeat it. */
   readonly showsBallots: boolean;
+  /** Whether the viewer has asked for that table or for the log, since the page last switched. */
+  readonly wantsBallots: boolean | undefined;
 }
 
 export interface PanelActions {
@@ -64,6 +66,7 @@ export interface PanelActions {
   setSharing: (isSharing: boolean) => void;
   setWholeSentence: (sentence: string | undefined) => void;
   setShowsBallots: (showsBallots: boolean) => void;
+  setWantsBallots: (wantsBallots: boolean | undefined) => void;
 }
 
 /** What opening another source resets. */
@@ -72,6 +75,7 @@ export const PANEL_RESET = {
   cardId: undefined,
   logLine: undefined,
   isSharing: false,
+  wantsBallots: undefined,
 };
 
 /** The viewer's choice is remembered for each of these. A simulation counts as live. */
@@ -183,5 +187,6 @@ export function createPanelSlice(
     setSharing: (isSharing) => set({ isSharing }),
     setWholeSentence: (wholeSentence) => set({ wholeSentence }),
     setShowsBallots: (showsBallots) => set({ showsBallots }),
+    setWantsBallots: (wantsBallots) => set({ wantsBallots }),
   });
 }
