@@ -32,7 +32,7 @@ const OPTIONS = {
 } as const;
 
 /** The kinds of claims that so few runs have that only a whole run must read them. */
-const RARE = /no vote seen|lost the majority|until it left/;
+const RARE = /no vote seen|lost the majority|until it left|an old term/;
 /** No run has been seen to give these. They are judged if they come, and the unit test reads them. */
 const UNSTAGED = /a lost vote|was deposed|a leader that stays|that are ignored/;
 const KINDS = [
