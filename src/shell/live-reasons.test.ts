@@ -69,6 +69,14 @@ describe("a step-down", () => {
     expect(read(3_000).at(-1)).toBe(`a stepped down: ${reason}`);
   });
 
+  it("names no candidate if another member's reply may have come first", () => {
+    const { stand, say, become, read } = cluster();
+    stand("b", 2, "a");
+    say("e", "a", "heartbeat-reply", {});
+    become("a", "follower", { term: 2 });
+    expect(read(3_000).at(-1)).toBe("a stepped down: it met the newer term 2.");
+  });
+
   it("names the request that arrived first, where latencies tell", () => {
     const more = { latencyMs: 300 };
     const { stand, become, read, pass } = cluster(true, more);
