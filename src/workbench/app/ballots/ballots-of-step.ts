@@ -30,7 +30,7 @@ export function ballotsOfStep(state: AppState): BallotTable | undefined {
   if (session === undefined || slowMotion?.replay.type !== "election") return undefined;
 
   const { replay, step } = slowMotion;
-  const begin = Math.min(replay.span.from, replay.steps[0]?.at ?? Infinity);
+  const begin = Math.min(replay.span.from, ...replay.steps.map(({ at }) => at));
   const moment = momentOfStep(state, session, replay, step, begin);
   const table = moment && readerOfReplay(replay, session.fullEventLog).read(moment);
 
@@ -83,13 +83,14 @@ function momentOfStep(
     hasBegun: ({ node, term, first }) =>
       first.at < begin ||
       told.has(first.record) ||
-      (stood.has(`${node} ${term}`) && (term !== undefined || first.at <= until)),
+      (stood.has(`${node} ${term}`) && first.at <= until + (term ? LATE_REPORT_MS : 0)),
     hasLanded({ record, source, at, vote }, { node, term }) {
       if (at < begin || told.has(record)) return true;
 
       // Without a term, a ring may be that of the candidate's next round, until the last step.
       const tally =
-        (term ?? isLast) && tallies.find((each) => each.candidate === node && each.term === term);
+        (term ?? isLast) &&
+        tallies.find((each) => each.candidate === node && each.term === term && !each.isPreVote);
       return (
         !!tally && tally.ballots.some((each) => each.voter === source && vote && each.vote === vote)
       );
