@@ -120,6 +120,6 @@ function refusalsOf({ refusals }: Round, member: string): Round["refusals"] {
   return refusals.filter(({ voter }) => voter === member);
 }
 
-function numberOf(times: string): number {
+export function numberOf(times: string): number {
   return ["once", "twice"].indexOf(times) + 1 || Number.parseInt(times);
 }

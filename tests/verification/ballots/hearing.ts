@@ -33,7 +33,16 @@ export type Claims<About> = Readonly<
 >;
 export type Parts = { readonly [Name in Who | What]?: string };
 type Who = "who" | "whom" | "by" | "voters";
-type What = "term" | "count" | "needed" | "times" | "minutes" | "seconds" | Wording;
+type What =
+  | "term"
+  | "first"
+  | "last"
+  | "count"
+  | "needed"
+  | "times"
+  | "minutes"
+  | "seconds"
+  | Wording;
 type Wording = "how" | "when" | "word" | "did" | "seen" | "had" | "waits";
 
 export const worstOf = (...marks: readonly Mark[]): Mark =>

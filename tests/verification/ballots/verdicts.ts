@@ -1,13 +1,14 @@
 /** What the clauses of a column's verdict can say, and when that is true. */
 import { type TrueMoment, reachesMajority } from "../faults/lectures/true-past.ts";
+import { numberOf } from "./cells.ts";
 import {
   type Absence,
   type Claims,
   type Hearing,
   type Mark,
+  type Parts,
   ROUND_MS,
   answersOf,
-  bestOf,
   countIn,
   forSome,
   hadRivals,
@@ -89,6 +90,7 @@ export const LEADS: Claims<Verdict> = {
 };
 
 const VOTES = String.raw`(?<count>\d+) votes?`;
+const WHICH = String.raw`(?: in terms? (?<first>\d+)(?:–(?<last>\d+))?| (?<times>once|twice|\d+ times))?`;
 
 /** The clauses after them. */
 export const CLAUSES: Claims<Verdict> = {
@@ -135,22 +137,25 @@ export const CLAUSES: Claims<Verdict> = {
     },
   ],
   "too few could vote": [
-    /^too few could vote$/,
-    (_, verdict) => bestOf(verdict.rounds.map((round) => hadTooFew(round, verdict))),
+    new RegExp(`^too few could vote${WHICH}$`),
+    (parts, verdict) => forWhich(parts, verdict, (round) => hadTooFew(round, verdict)),
   ],
   "votes were split": [
-    /^votes were split$/,
-    (_, verdict) =>
-      bestOf(
-        verdict.rounds.map((round) =>
-          isWon(round, verdict) ? "false" : hadRivals(round, verdict.hearing),
-        ),
+    new RegExp(`^votes were split${WHICH}$`),
+    (parts, verdict) =>
+      forWhich(parts, verdict, (round) =>
+        isWon(round, verdict) ? "false" : hadRivals(round, verdict.hearing),
       ),
   ],
   refusals: [
-    /^(?:voters|(?<voters>.+)) refused$/,
-    (parts, { rounds, hearing }) =>
-      bestOf(rounds.map(({ refusals }) => refused(refusals, parts, hearing))),
+    new RegExp(
+      String.raw`^(?:voters|(?<voters>.+)) refused${WHICH}(?<waits> \(pfsd’s voters must time out first\))?$`,
+    ),
+    (parts, verdict) =>
+      forWhich(parts, verdict, ({ refusals, term }) => {
+        const meant = refusals.filter(({ voterTerm }) => !parts["waits"] || voterTerm < term);
+        return refused(meant, parts, verdict.hearing);
+      }),
   ],
   "it was cut off": [/^it was cut off$/, (_, verdict) => endedAbsent("cut off", verdict)],
   "until a member's term": [
@@ -217,6 +222,17 @@ export const CLAUSES: Claims<Verdict> = {
   ],
 };
 
+/** Whether a reason holds for the terms that it names, or as often as it says, or else at all. */
+function forWhich(
+  { first, last = first, times = "once" }: Parts,
+  { rounds }: Verdict,
+  judge: (round: Round) => Mark,
+): Mark {
+  if (first === undefined) return forSome(numberOf(times), rounds.map(judge));
+  const named = rounds.filter(({ term }) => term >= Number(first) && term <= Number(last));
+  return forSome(Number(last) - Number(first) + 1, named.map(judge));
+}
+
 function talliesIn(round: Round, hearing: Hearing): readonly ReturnType<typeof tallyOf>[] {
   const candidates = new Set(candidaciesIn(round).map(({ voter }) => voter));
   return [...candidates].map((candidate) => tallyOf(candidate, round, hearing));
@@ -240,7 +256,10 @@ function isWon(round: Round, { hasTerms, standing, hearing }: Verdict): boolean 
 /** Whether nobody won, and for some time of the round no candidate could reach a majority. */
 function hadTooFew(round: Round, verdict: Verdict): Mark {
   const { hearing, standing } = verdict;
-  const candidates = candidaciesIn(round).filter(({ voter }) => standing.includes(voter));
+  // A folded cell says only what its member did most often, so there any candidate may be meant.
+  const all = candidaciesIn(round).filter(({ at }) => at <= hearing.now);
+  const shown = all.filter(({ voter }) => standing.includes(voter));
+  const candidates = shown.length > 0 || verdict.rounds.length === 1 ? shown : all;
   const isTooFew = (moment: TrueMoment): boolean =>
     candidates.every(({ voter }) => !reachesMajority(moment, voter));
   const moments = momentsOf(round, hearing, hearing.trial.delayMs);

@@ -56,20 +56,22 @@ export function cellOf(
   }
 }
 
-/** What tells most of a member in a run of failed rounds, and how often it was so. */
+/** What a member can have done in a failed round, the most telling first. */
 const TELLING = ["stood", "voted", "refused", "answered", "cut off", "frozen", "down", "silent"];
 
+/** Says what the member did most often in a run of failed rounds, and how often. */
 export function foldCells(
   uuid: string,
   run: readonly TableRound[],
   context: BallotContext,
 ): BallotCell {
   const typeIn = ({ ballots }: TableRound): Ballot["type"] | undefined => ballots.get(uuid)?.type;
-  const type = TELLING.find((each) => run.some((round) => typeIn(round) === each));
-  const alike = run.filter((round) => typeIn(round) === type);
+  const byType = TELLING.map((each) => run.filter((round) => typeIn(round) === each));
+  const [alike = []] = byType.toSorted((a, b) => b.length - a.length);
   const [first] = alike;
-  if (type === undefined || first === undefined) return { look: "empty", word: text.unknown };
+  if (first === undefined) return { look: "empty", word: text.unknown };
 
+  const type = typeIn(first);
   const { look, word } = cellOf(uuid, first, false, context);
   const isAlways = look === "away" && alike.length === run.length;
   return {

@@ -1,6 +1,6 @@
 /** Words the verdict on a column: who won and how its lead ended, or why nobody won. */
-import { duration, formatWholeSeconds } from "#viewer/core/base/index.ts";
-import { LATE_REPORT_MS } from "#viewer/core/protocol/index.ts";
+import { duration, formatWholeSeconds, groupBy } from "#viewer/core/base/index.ts";
+import { LATE_REPORT_MS, habitsOf } from "#viewer/core/protocol/index.ts";
 import type { Leadership } from "#workbench/core/history/detect/incidents/index.ts";
 import type { Ballot, TableRound } from "#workbench/core/history/tell/election-replay/index.ts";
 import { sessionHistory } from "../store/index.ts";
@@ -15,6 +15,7 @@ export interface Verdict {
   readonly rest: string;
 }
 
+const AWAY = ["down", "frozen", "cut off"] as const;
 const HEARD = ["stood", "voted", "refused", "answered"] as const;
 
 export function judgeLeadership(
@@ -125,22 +126,45 @@ function isShort(round: TableRound): boolean {
 
 /** What kept a round from a majority, if its cells show it. */
 function findHindrance(round: TableRound): keyof typeof text.hindrances | undefined {
-  const absent = findVoters(round, "down", "frozen", "cut off", "no voter");
+  const absent = findVoters(round, ...AWAY, "no voter");
   if (round.ballots.size - absent.length < (round.needed ?? 0)) return "absent";
   if (round.isAsking && !isShort(round)) return undefined;
   if (round.counts.length > 1) return "split";
   return findVoters(round, "refused").length > 0 ? "refused" : undefined;
 }
 
-/** The verdict on failed rounds that share a column. */
-export function judgeRun(run: readonly TableRound[]): Verdict {
-  const [first] = run;
-  const isWhole = run.every(({ term }, place) => !term || term === (first?.term ?? 0) + place);
-  const lead = isWhole && run.every(isShort) ? text.noWinner : text.noWinnerSeen;
+/** Adds the remark on pfsd, if its habit has cost each of these rounds all its refused votes. */
+function withRemark(
+  why: string,
+  rounds: readonly TableRound[],
+  { cluster }: BallotContext,
+): string {
+  const haveWaited = rounds.every(({ ballots, term = 0 }) =>
+    [...ballots.values()].every((each) => each.type !== "refused" || (each.term ?? term) < term),
+  );
+  return haveWaited && habitsOf(cluster.origin).votesOnlyAsCandidate ? why + text.mustWait : why;
+}
 
-  const hindrances = new Set(run.flatMap((round) => findHindrance(round) ?? []));
-  const why = [...hindrances].toSorted().map((each) => text.hindrances[each]);
-  return { lead, rest: why.length > 0 ? `: ${why.join("; ")}` : "" };
+/** Whether no term between the first and the last is missing. */
+function isWhole(run: readonly TableRound[]): boolean {
+  return run.every(({ term }, place) => term === (run[0]?.term ?? NaN) + place);
+}
+
+/** The verdict on failed rounds that share a column. Each reason says which of them it explains. */
+export function judgeRun(run: readonly TableRound[], context: BallotContext): Verdict {
+  const isSure = (run[0]?.term === undefined || isWhole(run)) && run.every(isShort);
+  const reasons = [...groupBy(run, findHindrance)].flatMap(([hindrance, rounds]) => {
+    if (hindrance === undefined) return [];
+
+    const which = isWhole(rounds)
+      ? text.inTerms(rounds[0].term, rounds.at(-1)?.term)
+      : text.times(rounds.length);
+    const why = text.hindrances[hindrance] + (rounds.length < run.length ? ` ${which}` : "");
+    return hindrance === "refused" ? withRemark(why, rounds, context) : why;
+  });
+
+  const rest = reasons.length > 0 ? `: ${reasons.join("; ")}` : "";
+  return { lead: isSure ? text.noWinner : text.noWinnerSeen, rest };
 }
 
 /** The verdict on one round without a winner. If it `isOpen`, it may still get one. */
@@ -150,9 +174,10 @@ export function judgeFailure(round: TableRound, isOpen: boolean, context: Ballot
   const isKnown = countUnknown(round) === 0;
   const refusers = findVoters(round, "refused");
 
-  // A member that has refused may still stand in the open round, or vote for a rival. The cells and
-  // the rings count such a round, and its verdict stands still.
-  if (isOpen && !(isKnown && isShort(round) && refusers.length === 0)) {
+  // A member that has refused may still stand in the open round, or vote for a rival, and one that is
+  // away may return. The cells and the rings count such a round, and its verdict stands still.
+  const possible = mostVotesOf(round) + findVoters(round, ...AWAY).length;
+  if (isOpen && !(isKnown && possible < (needed ?? 0) && refusers.length === 0)) {
     return { lead: text.open, rest: needed ? `: ${text.votesNeeded(needed)}` : "" };
   }
 
@@ -170,7 +195,7 @@ export function judgeFailure(round: TableRound, isOpen: boolean, context: Ballot
 
   const why =
     hindrance === "refused"
-      ? text.refusers(refusers.map(nameOf))
+      ? withRemark(text.refusers(refusers.map(nameOf)), [round], context)
       : hindrance && text.hindrances[hindrance];
   return { lead, rest: why ? `${tally}; ${why}` : tally };
 }

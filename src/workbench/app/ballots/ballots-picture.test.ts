@@ -33,6 +33,7 @@ function loseLeader() {
     stand("c");
     event("d", "b", "vote-granted");
     event("e", "c", "vote-granted");
+    event("e", "b", "vote-refused");
     page.environment.pass(2_000);
     for (const name of "bc") page.change(name, "follower");
   };
@@ -108,4 +109,31 @@ it("takes no pre-vote for a vote", () => {
 
   stand("c");
   expect(columns()?.at(-1)).toEqual(["Round 1: Voting: 3 votes needed", "down, , for itself, , "]);
+});
+
+it("gives each reason of folded rounds its share, and each member what it did most", () => {
+  const { tie, stand, change, environment, columns } = loseLeader();
+  for (const name of "de") change(name, "inactive");
+  for (let round = 0; round < 2; round += 1) {
+    stand("b");
+    environment.pass(2_000);
+    change("b", "follower");
+  }
+  for (const name of "de") change(name, "follower");
+  environment.pass(2_000);
+  tie();
+  stand("d");
+  expect(columns()?.[1]).toEqual([
+    "Rounds 1–3: No winner: too few could vote twice; votes were split once",
+    "down, stood 3 times, stood once, down twice, down twice",
+  ]);
+});
+
+it("calls no open round lost that a member could win by coming back", () => {
+  const { stand, event, change, environment, columns } = loseLeader();
+  for (const name of "de") change(name, "inactive");
+  stand("b");
+  event("c", "b", "vote-granted");
+  environment.pass(2_000);
+  expect(columns()?.at(-1)?.[0]).toBe("Round 1: Voting: 3 votes needed");
 });
