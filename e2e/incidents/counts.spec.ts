@@ -1,5 +1,5 @@
 /** What the page counts and offers around the picture, on an exporter without extensions. */
-import { sequenceKeyText } from "#workbench/app/sequence/sequence.text.ts";
+import { sequenceKeyText } from "#workbench/app/sequence/sequence-key.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";

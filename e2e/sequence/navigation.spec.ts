@@ -4,7 +4,8 @@ import { expect, test } from "../support/fixtures.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../support/wire.ts";
 import { sequenceOf, sequenceWith } from "../support/sequence.ts";
 import { later } from "../support/page-clock.ts";
-import { sequenceKeyText, sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { sequenceKeyText } from "#workbench/app/sequence/sequence-key.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 
 const [LEADER = "", SECOND = "", THIRD = ""] = UUIDS;

@@ -8,7 +8,7 @@ import { MemoryStorage } from "./memory-storage.ts";
 import type { CaptureClock } from "./saved-sessions.ts";
 import { createExcerptLink } from "./excerpt.ts";
 import { parseRecording } from "#tests/support/core/parse-recording.ts";
-import { inflateLink } from "../files/open/link-encoding.ts";
+import { inflateLink } from "../files/open/recording-in-link.ts";
 
 const EVENT = encode({ type: "event", source: "a", target: "b", details: "heartbeat" });
 const LEADS = encode({

@@ -2,7 +2,7 @@
 import { readAddress, reportFailure } from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import type { EmbedDeps } from "./embed-listener.ts";
-import { isFramedBySameOrigin } from "./trusted-origins.ts";
+import { isFramedBySameOrigin } from "./same-origin.ts";
 
 /** Gives the page its embedded look at once, and then loads the code that takes requests. */
 export async function embed(

@@ -1,10 +1,6 @@
 import { describe, expect, test } from "vitest";
-import {
-  mayGetLiveData,
-  mayGetResponses,
-  isFramedBySameOrigin,
-  parseOrigins,
-} from "./trusted-origins.ts";
+import { mayGetLiveData, mayGetResponses, parseOrigins } from "./trusted-origins.ts";
+import { isFramedBySameOrigin } from "./same-origin.ts";
 
 const OWN = "https://raft.example";
 const A = "https://a.example";

@@ -10,7 +10,7 @@ import {
   statusCssColor,
   statusText,
 } from "#viewer/core/picture/theme/index.ts";
-import { sequenceKeyText } from "./sequence.text.ts";
+import { sequenceKeyText } from "./sequence-key.text.ts";
 import { KindName, kindLabel } from "../ui/KindName.tsx";
 import { pictureText } from "../graph/picture.text.ts";
 import { PanelCover } from "../ui/PanelCover.tsx";

@@ -9,7 +9,7 @@ import { CANNOT_FORWARD } from "./kinds/cannot-forward.ts";
 import { CHURN } from "./kinds/churn.ts";
 import { NO_COMMIT } from "./kinds/no-commit.ts";
 import { NO_MAJORITY } from "./kinds/no-majority.ts";
-import { SPLIT_BRAIN } from "./kinds/recovery.ts";
+import { SPLIT_BRAIN } from "./kinds/split-brain.ts";
 import { REPORTED_QUOTA } from "./kinds/reported-quota.ts";
 import { BEHIND } from "./kinds/behind.ts";
 import { UNREACHABLE } from "./kinds/unreachable.ts";

@@ -4,5 +4,6 @@ export {
   type RecordingOpenerDeps,
   createRecordingOpener,
 } from "./open-recording.ts";
-export { LINK_BYTES, deflateText, toBase64Url, inflateText } from "./link-encoding.ts";
+export { LINK_BYTES, deflateText, inflateText } from "./link-encoding.ts";
+export { toBase64Url } from "./recording-in-link.ts";
 export { StoredRecording, type StoredEntry } from "../reading/stored-recordings.ts";

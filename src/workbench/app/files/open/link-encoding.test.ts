@@ -1,7 +1,8 @@
 import { deflateRawSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
-import { deflateText, toBase64Url, inflateLink } from "./link-encoding.ts";
+import { deflateText } from "./link-encoding.ts";
+import { toBase64Url, inflateLink } from "./recording-in-link.ts";
 
 const linked = async (text: string): Promise<string> => toBase64Url(await deflateText(text));
 

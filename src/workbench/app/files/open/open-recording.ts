@@ -5,7 +5,7 @@ import { readAddress } from "../../browser/index.ts";
 import { isServedFile } from "../../sources/index.ts";
 import type { OpenedFile, AppStore } from "../../store/index.ts";
 import { fetchRecording, parseRecordingUrl, titleOfUrl } from "./fetch-recording.ts";
-import { inflateLink } from "./link-encoding.ts";
+import { inflateLink } from "./recording-in-link.ts";
 import {
   type RecordingInput,
   type RecordingPlayerDeps,
