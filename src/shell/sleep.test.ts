@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { type ExporterHabits, watchExporter } from "#tests/support/app/watched-exporter.ts";
 import { AlarmMonitor } from "#workbench/app/incidents/alarms/alarm-monitor.ts";
-import { appStateAt } from "#workbench/app/playback/playhead-state.ts";
+import { appStateAt } from "#workbench/app/playback/app-state-at.ts";
 import { confirmedTime } from "#workbench/app/store/index.ts";
 import { instant } from "#viewer/core/base/index.ts";
 

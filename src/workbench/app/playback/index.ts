@@ -1,3 +1,4 @@
 export { ClockPlayhead } from "./clock-playhead.ts";
 export { hasDifference, openPlayhead } from "./past-playhead.ts";
-export { PlayheadState, appStateAt } from "./playhead-state.ts";
+export { PlayheadState } from "./playhead-state.ts";
+export { appStateAt } from "./app-state-at.ts";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { fakePage } from "#tests/support/app/fake-session.ts";
 import { problem, stateWith } from "#tests/support/core/problem-fixture.ts";
 import { instant } from "#viewer/core/base/index.ts";
-import { appStateAt } from "./playhead-state.ts";
+import { appStateAt } from "./app-state-at.ts";
 import { allProblems, ongoingProblems } from "../store/index.ts";
 
 const UP = "leader follower follower";

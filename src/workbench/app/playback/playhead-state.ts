@@ -2,7 +2,7 @@
 import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { PastStreamState, createPastEventLog } from "#workbench/core/history/playhead/index.ts";
 import type { SourceStatus } from "#viewer/app/socket/index.ts";
-import { type Session, type AppState, lastConfirmation } from "../store/index.ts";
+import type { Session, AppState } from "../store/index.ts";
 import { describeConnection } from "../ui/status/index.ts";
 
 /** The message rate is averaged over this time. */
@@ -87,26 +87,4 @@ export class PlayheadState {
   get streamState() {
     return this.#past.at(this.#at);
   }
-}
-
-/** The app's state as it was at an instant, without moving the playhead there. */
-export function appStateAt(state: AppState, at: Instant): AppState {
-  const { session } = state;
-  if (session === undefined) return state;
-
-  const past = new PlayheadState(session);
-  past.moveTo(at);
-
-  const then: AppState = {
-    ...state,
-    ...past.observed,
-    ...past.tables,
-    greyed: past.connection(state).isStale,
-    time: undefined,
-    session: { ...session, eventLog: past.eventLog, playheadTime: () => at },
-  };
-
-  const { greyed } = then;
-  const time = state.time && { ...state.time, connection: past.connection(state) };
-  return { ...then, isLastKnown: greyed || lastConfirmation({ ...then, time }, at) !== undefined };
 }

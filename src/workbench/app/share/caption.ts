@@ -3,7 +3,7 @@ import { displayText } from "#viewer/core/base/index.ts";
 import type { Scene } from "#viewer/core/picture/scene/index.ts";
 import { NODE_STATUSES, statusText } from "#viewer/core/picture/theme/index.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
-import { imageEntries } from "../graph/legend/legend-entries.ts";
+import { imageEntries } from "../graph/legend/image-entries.ts";
 import { withoutTold } from "../graph/legend/steady-entries.ts";
 import type { ImageCaption } from "./paint-caption.ts";
 import { sessionTitle } from "../store/session-title.ts";
