@@ -12,7 +12,10 @@ const THAWED = gunzipSync(
 ).toString();
 
 function blames({ sentence, problems }: Verdict): boolean {
-  return problems.some(({ kind }) => kind === "unreachable") && /answer|lacks/.test(sentence);
+  return (
+    problems.some(({ kind }) => kind === "unreachable") &&
+    /answer|lacks|no heartbeat reaches/i.test(sentence)
+  );
 }
 
 function* everyTenth(from: number): Generator<number> {
