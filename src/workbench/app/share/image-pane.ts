@@ -7,7 +7,7 @@ import { type BallotsPicture, ballotsPicture } from "../ballots/ballots-picture.
 import { findTurn } from "../ballots/ballots-turn.ts";
 import { logInView } from "../replicated-log/log-in-view.ts";
 import { hasLogOnSlide, hasReplicatedLog, wantsLog } from "../replicated-log/log-visibility.ts";
-import { paintLog } from "../replicated-log/paint-log.ts";
+import { paintLog } from "./paint-log.ts";
 import type { AppState } from "../store/index.ts";
 import { paintBallots } from "./paint-ballots.ts";
 

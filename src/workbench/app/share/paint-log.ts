@@ -27,14 +27,14 @@ import {
   cutToWidth,
   firstRow,
   outline,
-} from "../share/pane-painter.ts";
+} from "./pane-painter.ts";
 import { type CellLook, serialTag } from "../ui/log-grid/index.ts";
 import { pageText } from "../ui/page.text.ts";
-import { type BarRow, MIN_LABELLED_GAP } from "./bars-picture.ts";
-import { type Cell, type CellsPicture, drawnCell } from "./cells-picture.ts";
-import { COLUMNS, headingOf } from "./columns.ts";
-import type { LogInView } from "./log-in-view.ts";
-import { logText as text } from "./replicated-log.text.ts";
+import { type BarRow, MIN_LABELLED_GAP } from "../replicated-log/bars-picture.ts";
+import { type Cell, type CellsPicture, drawnCell } from "../replicated-log/cells-picture.ts";
+import { COLUMNS, headingOf } from "../replicated-log/columns.ts";
+import type { LogInView } from "../replicated-log/log-in-view.ts";
+import { logText as text } from "../replicated-log/replicated-log.text.ts";
 
 const BRACE = 40;
 const NAME_SIZE = 11;
