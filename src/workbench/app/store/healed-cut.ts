@@ -1,11 +1,13 @@
 /** Finds a partition that has just healed. Its card ends a moment later, on longer evidence. */
 import type { Instant } from "#viewer/core/base/index.ts";
+import type { Cluster } from "#viewer/core/cluster/index.ts";
 import { LATE_REPORT_MS, type ReportedProblem } from "#viewer/core/protocol/index.ts";
 import { observedProblemOf } from "#workbench/core/history/intake/index.ts";
 import { countSidesApart } from "#workbench/core/stream/partitions/index.ts";
 import type { AppState } from "./app-store.ts";
-import { allProblems, ongoingProblems, sessionSetup } from "./problems.ts";
+import { allProblems, ongoingProblems, sessionProblems, sessionSetup } from "./problems.ts";
 import { flownUntil, partitionInView } from "./partition-in-view.ts";
+import type { Session } from "./session.ts";
 
 /** A cut has "just" healed for this long. */
 const NEWS_MS = 8_000;
@@ -19,9 +21,18 @@ export function findHealedCut(state: AppState, now: Instant): ReportedProblem | 
   if (!session || !cut?.sides || now - (cut.until ?? now) >= NEWS_MS) return undefined;
   if (partitionInView({ ...state, slowMotion: undefined }) !== undefined) return undefined;
 
-  const since = Math.max(cut.from + LATE_REPORT_MS, now - CONTACT_MS);
-  const time = { since, until: flownUntil(state, now) };
-  return countSidesApart(session.fullEventLog, cluster, cut.sides, time) === 1 ? cut : undefined;
+  return isWholeAgain(session, cluster, cut, now, flownUntil(state, now)) ? cut : undefined;
+}
+
+function isWholeAgain(
+  { fullEventLog }: Session,
+  cluster: Cluster,
+  { from, sides }: ReportedProblem,
+  now: Instant,
+  until: Instant,
+): boolean {
+  const since = Math.max(from + LATE_REPORT_MS, now - CONTACT_MS);
+  return !!sides && countSidesApart(fullEventLog, cluster, sides, { since, until }) === 1;
 }
 
 /**
@@ -48,8 +59,28 @@ export function lastingProblems(state: AppState, now: Instant): readonly Reporte
   const { session } = state;
   const ongoing = ongoingProblems(state, now);
   const healed = ongoing.some(({ sides }) => sides) ? findHealedCut(state, now) : undefined;
-  if (healed === undefined || session === undefined) return ongoing;
+  return healed && session ? withoutHealed(session, ongoing, healed, now) : ongoing;
+}
 
+/** Like `lastingProblems`, for the newest instant. A cut that the source reports lasts as it says. */
+export function newestProblems(
+  session: Session,
+  cluster: Cluster,
+  now: Instant,
+): readonly ReportedProblem[] | undefined {
+  const ongoing = sessionProblems(session)?.ongoingAt(now);
+  const healed = ongoing?.find(
+    (cut) => cut.isObserved && !cluster.cuts && isWholeAgain(session, cluster, cut, now, now),
+  );
+  return ongoing && healed ? withoutHealed(session, ongoing, healed, now) : ongoing;
+}
+
+function withoutHealed(
+  session: Session,
+  ongoing: readonly ReportedProblem[],
+  healed: ReportedProblem,
+  now: Instant,
+): readonly ReportedProblem[] {
   const silent = (session.findings?.detectors.replication.findings ?? [])
     .filter(
       ({ kind, from, until = Infinity }) => kind === "unreachable" && from <= now && now < until,

@@ -19,9 +19,9 @@ import type { ReportedProblem } from "#viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import { confirmedTime, lastConfirmation } from "./confirmation.ts";
 import { isPictureStale } from "./connection-phase.ts";
-import { lastingProblems } from "./healed-cut.ts";
+import { lastingProblems, newestProblems } from "./healed-cut.ts";
 import { instantFormat } from "./instant-format.ts";
-import { ongoingDoubt, sessionProblems } from "./problems.ts";
+import { ongoingDoubt } from "./problems.ts";
 import { type Session, problemsTime } from "./session.ts";
 import { sessionHistory } from "./shared-history.ts";
 import { partitionInView } from "./partition-in-view.ts";
@@ -78,7 +78,7 @@ export function newestSituation(session: Session): Situation {
   return assessSituation(cluster, {
     at,
     grace: silenceLimits(pace.usualInterval).quiet,
-    ongoing: sessionProblems(session)?.ongoingAt(at),
+    ongoing: newestProblems(session, cluster, at),
     doubt: ongoingDoubt(session, at),
     watched: { from: openedAt, until: at },
     readClock: createClockReader(session, at),
