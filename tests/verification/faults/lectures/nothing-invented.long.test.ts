@@ -31,7 +31,7 @@ it("lets the old list of a lone survivor undo no change of members", () => {
 it("tells of no election when a frozen leader wakes as its successor crashes", () => {
   const { cards } = shownIn(watch(91_019).page);
   expect(cards.at(-1)!.text).toBe(
-    `No leader for 2.9 s: n3 went down while it was leader. ${toldWin("n1", { hasAsked: true })}.`,
+    `No leader for 2.9 s: n3 went down while it was leader. ${toldWin("n1", { hasAsked: true })}. n5 stood too.`,
   );
 });
 
