@@ -34,9 +34,9 @@ const WAITING = String.raw`(?<waits> Unlike in Raft, (?:it|they) must time out f
 const VOTERS = String.raw`(?<voters>\d+ voters|${NAME}(?:(?:, | and )${NAME})*)`;
 const COUNT = String.raw`(?<who>${NAME}) got (?<count>\d+) of the (?<needed>\d+) votes needed`;
 
-/** A sentence with such words gives a reason, so one of the claims must fit it. */
+/** A sentence with such words gives a reason, so one of the claims must fit it. A refused write gives none. */
 export const HAS_REASON =
-  /stepped down:|votes needed|refuse[ds]|Unlike in|were split|No answer came/;
+  /stepped down:|votes needed|(?<!= \d+ was )refuse[ds]|Unlike in|were split|No answer came/;
 
 export const REASONS: Claims<Hearing> = {
   "a step-down, by a member": [
