@@ -21,6 +21,8 @@ test.beforeEach(async ({ page }) => {
 test.afterEach(() => command.stop());
 
 test("the simulated demo gives a stale read, and loses an unanswered write", async () => {
+  // It waits for two clients to give up, and for an election, in real time.
+  test.slow();
   await playStaleReadAndLoss(stage);
   await expect(stage.buttons).toBeVisible();
 });

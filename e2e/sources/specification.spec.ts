@@ -277,6 +277,8 @@ test("any details: one row and one label for a kind, with its latest values", as
   exporter.send(event("a", "b", { type: "append-entries", index: 9 }));
   await expect(rows).toHaveText(['{"type":"append-entries","index":9}']);
   await expect.poll(labels).toEqual(["append-entries index=9"]);
+  // A label fades in real time, so the three that must stand together are sent together.
+  exporter.send(event("a", "b", { type: "append-entries", index: 9 }));
   exporter.send(event("c", "a", "mkdir /a"), event("c", "a", "mkdir /b"));
   exporter.send(event("b", "c", 41), event("b", "c", 42));
   await expect
