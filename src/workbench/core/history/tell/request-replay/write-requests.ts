@@ -52,7 +52,8 @@ export function* findRequestsAmong(
     if (eventLog.sentAs(record) !== undefined) continue;
 
     const at = instantOfRecord(eventLog, record);
-    const [source, target] = [columns.source[index], columns.target[index]];
+    const source = columns.source[index];
+    const target = columns.target[index];
     const later = unexplained.get(target);
     const isPassedOn =
       (later?.at(-1)?.at ?? Infinity) - at <= IN_FLIGHT_MS &&
