@@ -100,20 +100,20 @@ export class RuleCoverage {
   /** The kinds of message that are not understood. */
   readonly unknownKinds = new Set<string>();
   readonly #shown = new Set<Need>();
-  readonly #conventions: Conventions;
 
-  constructor(conventions: Conventions) {
-    this.#conventions = conventions;
+  clear(): void {
+    this.unknownKinds.clear();
+    this.#shown.clear();
   }
 
   /**
    * Lists each group of rules as checked or not. A group is split in two if an unknown convention
    * blocks only some of its rules.
    */
-  rules(isExporter: boolean): readonly CheckedRule[] {
+  rules(conventions: Conventions, isExporter: boolean): readonly CheckedRule[] {
     return GROUPS.flatMap(([name, needs, kinds]): CheckedRule[] => {
-      const [why] = kinds.flatMap((kind) => whyUnsettled(kind, this.#conventions) ?? []);
-      const settled = kinds.filter((kind) => whyUnsettled(kind, this.#conventions) === undefined);
+      const [why] = kinds.flatMap((kind) => whyUnsettled(kind, conventions) ?? []);
+      const settled = kinds.filter((kind) => whyUnsettled(kind, conventions) === undefined);
       const unmet = needs.filter((each) => !this.#shown.has(each));
       const missing = settled.length === 0 ? why : requestFor(unmet, isExporter);
       if (missing !== undefined) return [{ name, kinds, isChecked: false, missing }];

@@ -1,4 +1,4 @@
-export type { CheckedRule } from "./coverage.ts";
+export { type CheckedRule, RuleCoverage } from "./coverage.ts";
 export { unproved } from "./evidence/node-instances.ts";
 export { RaftRules } from "./raft-rules.ts";
 export { findStall } from "./progress/stall.ts";

@@ -6,7 +6,7 @@ import { startLiveApp, startApp } from "#tests/support/app/app-fixture.ts";
 import { Capture } from "./capture.ts";
 import { MemoryStorage } from "./memory-storage.ts";
 import type { CaptureClock } from "./saved-sessions.ts";
-import { createExcerptLink } from "./excerpt.ts";
+import { createExcerptLink } from "./excerpt-link.ts";
 import { parseRecording } from "#tests/support/core/parse-recording.ts";
 import { inflateLink } from "../files/open/recording-in-link.ts";
 

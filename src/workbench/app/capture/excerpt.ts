@@ -9,14 +9,7 @@ import {
   headerLine,
   keyframeOf,
 } from "#workbench/core/stream/recording/index.ts";
-import { withRecording } from "../browser/links.ts";
-import {
-  LINK_BYTES,
-  type StoredEntry,
-  type StoredRecording,
-  deflateText,
-  toBase64Url,
-} from "../files/open/index.ts";
+import type { StoredEntry, StoredRecording } from "../files/open/index.ts";
 import { hostAndPort, type SourceStatus } from "#viewer/app/socket/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { type RecentFrames, type RecordedLine, openingLines } from "./recorded-line.ts";
@@ -116,16 +109,3 @@ function recordedLineOf({ at, type, text }: StoredEntry): RecordedLine {
 }
 
 const KINDS = { frame: LINE.frame, gap: LINE.gap, delay: LINE.delay, marker: LINE.marker } as const;
-
-export type ExcerptLink =
-  | { readonly fits: true; readonly href: string; readonly bytes: number }
-  /** The excerpt is too long for a link, which holds at most `limit` bytes. */
-  | { readonly fits: false; readonly bytes: number; readonly limit: number };
-
-/** Compresses an excerpt into a link to the URL `page`, whose own query and hash are dropped. */
-export async function createExcerptLink({ text }: Excerpt, page: string): Promise<ExcerptLink> {
-  const compressed = await deflateText(text);
-  const bytes = compressed.length;
-  if (bytes > LINK_BYTES) return { fits: false, bytes, limit: LINK_BYTES };
-  return { fits: true, href: withRecording(page, toBase64Url(compressed)), bytes };
-}

@@ -11,7 +11,6 @@ import type { StageControls } from "#viewer/app/graph/index.ts";
 import { HostField } from "./HostField.tsx";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { originKind } from "./source-items.ts";
-import { AlarmSettingsDialog } from "../incidents/alarms/AlarmSettingsDialog.tsx";
 import { LocalExporterOffer } from "../demo/DemoButtons.tsx";
 import { forgetOperatorView } from "../browser/index.ts";
 import { takeFocus } from "../ui/take-focus.ts";
@@ -21,6 +20,9 @@ import { hasLiveLink } from "../share/has-live-link.ts";
 import { lazyPart } from "../ui/lazy-part.tsx";
 import { useIsProjected } from "../ui/projector.ts";
 
+const AlarmSettingsDialog = lazyPart(
+  async () => (await import("../incidents/alarms/AlarmSettingsDialog.tsx")).AlarmSettingsDialog,
+);
 const LiveLinkDialog = lazyPart(async () => (await import("../share/LiveLink.tsx")).LiveLinkDialog);
 
 export function Header(props: {

@@ -11,7 +11,7 @@ import { usePage, useAppStore, useKeyedValue, useSampled } from "../ui/page/inde
 import { Button } from "../ui/controls/index.ts";
 import { withParameters } from "../browser/index.ts";
 import { withEachRun, withRun } from "../browser/run-links.ts";
-import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
+import { type ExcerptLink, createExcerptLink } from "../capture/excerpt-link.ts";
 import { type TextChoice, forOthers } from "./for-others.ts";
 import type { ShareInput } from "./save-files.ts";
 import { type LinkPage, linkPageOf } from "./link-page.ts";

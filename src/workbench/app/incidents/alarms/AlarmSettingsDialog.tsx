@@ -14,18 +14,16 @@ import {
   playAlarmSound,
   useAlarms,
 } from "./index.ts";
-import { alarmsText } from "./alarms.text.ts";
+import { alarmSettingsText as text } from "./alarm-settings.text.ts";
 
 export function AlarmSettingsDialog({ onClose }: { onClose: () => void }) {
   const { monitor, ...state } = useAlarms();
   return (
-    <Dialog title={alarmsText.settings.title} onClose={onClose}>
+    <Dialog title={text.title} onClose={onClose}>
       <AlarmSettingsForm state={state} monitor={monitor} />
     </Dialog>
   );
 }
-
-const text = alarmsText.settings;
 
 function AlarmSettingsForm(props: { state: AlarmState; monitor: AlarmMonitor }) {
   const { state, monitor } = props;

@@ -1,4 +1,4 @@
-/** Texts of alarms, of their settings, and of a broken connection. */
+/** Texts of alarms, and of a broken connection. */
 export const alarmsText = {
   /** Put before an alarm's title while no messages arrive to confirm it. */
   lastKnown: "Last known: ",
@@ -14,23 +14,6 @@ export const alarmsText = {
     name: "Connection",
     isRetrying: "Trying again…",
     countdown: (seconds: number) => `Next try in ${seconds} s`,
-  },
-  settings: {
-    name: "Alarm settings",
-    title: "Alarm settings",
-    threshold: "Alert me when there is no leader for",
-    seconds: "s",
-    save: "Save",
-    resetToLearned: "Use the suggestion",
-    isLearned: (ms: number) => `Suggested for this cluster: ${ms / 1_000} s.`,
-    isChosen: (learnedMs: number) =>
-      `You chose this. Suggested for this cluster: ${learnedMs / 1_000} s.`,
-    notification: "Desktop notification",
-    sound: "Sound",
-    notificationsBlocked: "Notifications are blocked in your browser's settings for this site.",
-    notificationsNeedHttps:
-      "Browsers show notifications only for pages from https:// or from this machine " +
-      "(http://localhost). The sound works here, too.",
   },
   notification: (title: string) => `Raftglass: ${title}`,
 };
