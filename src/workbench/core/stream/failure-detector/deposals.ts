@@ -20,7 +20,7 @@ interface Deposal {
   by?: HigherTerm | undefined;
   /** The `ts` of that reply. */
   ts?: number | undefined;
-  /** The reply with the highest term. It may come before the report that the member has won. */
+  /** The first recent reply with the highest term. It may come before the report that the member has won. */
   highestReply?: HigherTerm;
   /** The last term in which it asked for votes. */
   stoodIn?: number;
@@ -84,7 +84,8 @@ export class Deposals {
 
     const leader = entryOf(this.#members, target, (): Deposal => ({}));
     const reply = { uuid: source, term, at };
-    if (term >= (leader.highestReply?.term ?? 0)) leader.highestReply = reply;
+    const { term: highest = 0, at: firstAt = at } = leader.highestReply ?? {};
+    if (term > highest || at - firstAt > LATE_REPORT_MS) leader.highestReply = reply;
     if (leader.by === undefined) leader.ts = event.ts;
     if (node?.role === "leader") leader.by ??= reply;
   }
