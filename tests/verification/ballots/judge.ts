@@ -92,7 +92,7 @@ export function* judge(trial: Trial, spoil = (screen: Screen) => screen): Genera
   }
 }
 
-/** Steps are in causal order, so a step's moment reaches as far as any record that has been told. */
+/** Steps are in causal order, so a step's moment reaches as far as any record that has been told or drawn. */
 function hearingOfStep(
   trial: Trial,
   { session }: AppState,
@@ -113,6 +113,7 @@ function hearingOfStep(
     FLIGHT_MS +
     Math.max(
       ...soFar.flatMap((each) => [each.at, each.shownUntil ?? each.at, each.picturedAt ?? each.at]),
+      ...[...cluster.nodes.values()].map(({ changedAt = at }) => changedAt),
       ...told.map((record) => instantOfRecord(session!.fullEventLog, record)),
     );
   const votes = shown.votes.filter(({ seq }) => seq !== undefined);

@@ -13,7 +13,6 @@ import {
   forSome,
   hadRivals,
   happened,
-  momentsOf,
   refused,
   holds,
   isAbsent,
@@ -253,17 +252,19 @@ function isWon(round: Round, { hasTerms, standing, hearing }: Verdict): boolean 
   return win.at <= hearing.settledAt && (hasTerms || candidaciesIn(round).some(isRival));
 }
 
-/** Whether nobody won, and for some time of the round no candidate could reach a majority. */
+/** Whether nobody won, and each candidate was out of reach of a majority as it stood. */
 function hadTooFew(round: Round, verdict: Verdict): Mark {
   const { hearing, standing } = verdict;
   // A folded cell says only what its member did most often, so there any candidate may be meant.
   const all = candidaciesIn(round).filter(({ at }) => at <= hearing.now);
   const shown = all.filter(({ voter }) => standing.includes(voter));
   const candidates = shown.length > 0 || verdict.rounds.length === 1 ? shown : all;
-  const isTooFew = (moment: TrueMoment): boolean =>
-    candidates.every(({ voter }) => !reachesMajority(moment, voter));
-  const moments = momentsOf(round, hearing, hearing.trial.delayMs);
-  return holds(!isWon(round, verdict) && candidates.length > 0 && moments.some(isTooFew));
+  const { trial } = hearing;
+  const hasTooFew = ({ voter, at }: Vote): boolean =>
+    momentsIn(trial, at - trial.delayMs, at + ROUND_MS).some(
+      (moment) => !reachesMajority(moment, voter),
+    );
+  return holds(!isWon(round, verdict) && candidates.length > 0 && candidates.every(hasTooFew));
 }
 
 function endedAbsent(how: Absence, verdict: Verdict): Mark {
