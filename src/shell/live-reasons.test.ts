@@ -77,6 +77,38 @@ describe("a step-down", () => {
     expect(read(3_000).at(-1)).toBe("a stepped down: it met the newer term 2.");
   });
 
+  it("names no candidate whose own reply may have done it, after its request was ignored", () => {
+    const { stand, say, become, read, pass } = cluster();
+    stand("b", 2, "a");
+    pass(100);
+    say("b", "a", "heartbeat-reply", {});
+    become("a", "follower", { term: 2 });
+    expect(read(3_000).at(-1)).toBe("a stepped down: it met the newer term 2.");
+  });
+
+  it.each([
+    [10, "it met the newer term 2."],
+    [100, "b asked for votes in the newer term 2."],
+  ])("takes a reply for the cause only if it came about as late: %i ms before", (ms, reason) => {
+    const { stand, say, become, read, pass } = cluster();
+    say("e", "a", "heartbeat-reply", {});
+    pass(ms);
+    stand("b", 2, "a");
+    become("a", "follower", { term: 2 });
+    expect(read(3_000).at(-1)).toBe(`a stepped down: ${reason}`);
+  });
+
+  it("names the first of the replies that came before the report of the win", () => {
+    const { stand, answer, say, become, read } = cluster();
+    become("a", "inactive", { term: 1 });
+    stand("b", 2, "cde");
+    answer("cd", "b", 2);
+    for (const member of "ed") say(member, "b", "heartbeat-reply", { term: 3 });
+    become("b", "leader", { term: 2 });
+    become("b", "follower", { term: 3 });
+    expect(read(3_900).at(-1)).toContain("b stepped down: e answered with the newer term 3.");
+  });
+
   it("names the request that arrived first, where latencies tell", () => {
     const more = { latencyMs: 300 };
     const { stand, become, read, pass } = cluster(true, more);

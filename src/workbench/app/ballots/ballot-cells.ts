@@ -18,11 +18,11 @@ export function cellOf(
   isOpen: boolean,
   context: BallotContext,
 ): BallotCell {
-  const { cluster, shortNameOf } = context;
+  const { shortNameOf } = context;
   const ballot = round.ballots.get(uuid);
   if (round.won?.uuid === uuid) {
     if (ballot?.type === "stood") return { look: "won", before: text.for, word: text.itself };
-    return { look: "won", word: isStillLeading(round.won, cluster) ? text.leads : text.led };
+    return { look: "won", word: isStillLeading(round.won, context) ? text.leads : text.led };
   }
 
   switch (ballot?.type) {

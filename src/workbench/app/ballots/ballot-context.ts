@@ -8,12 +8,16 @@ export interface BallotContext {
   readonly session: Session;
   /** The members as they are drawn. */
   readonly cluster: Cluster;
+  /** The lead that the table's last round has begun. */
+  readonly newest: Leadership | undefined;
   readonly nameOf: NameOfUuid;
   /** The names of the rows, which are cut to fit. */
   readonly shortNameOf: NameOfUuid;
 }
 
-export function isStillLeading(won: Leadership, cluster: Cluster): boolean {
+/** Without terms, only a later win of the same member tells its leads apart. */
+export function isStillLeading(won: Leadership, { cluster, newest }: BallotContext): boolean {
+  if (newest !== won && newest?.uuid === won.uuid) return false;
   const node = cluster.nodes.get(won.uuid);
   return node !== undefined && isLeading(node) && isDrawnAsLeader(won, cluster);
 }

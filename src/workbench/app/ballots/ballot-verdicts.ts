@@ -2,6 +2,7 @@
 import { duration, formatWholeSeconds, groupBy } from "#viewer/core/base/index.ts";
 import { LATE_REPORT_MS, habitsOf } from "#viewer/core/protocol/index.ts";
 import type { Leadership } from "#workbench/core/history/detect/incidents/index.ts";
+import type { Election } from "#workbench/core/history/explain/index.ts";
 import type { Ballot, TableRound } from "#workbench/core/history/tell/election-replay/index.ts";
 import { sessionHistory } from "../store/index.ts";
 import { lossText } from "../store/loss.text.ts";
@@ -25,11 +26,10 @@ export function judgeLeadership(
   rounds: readonly TableRound[],
   context: BallotContext,
 ): Verdict {
-  const { cluster, nameOf } = context;
-  const name = nameOf(won.uuid);
-  const successor = isFormer ? rounds.at(-1)?.won : undefined;
+  const name = context.nameOf(won.uuid);
+  const successor = isFormer ? context.newest : undefined;
 
-  if (successor?.uuid !== won.uuid && isStillLeading(won, cluster)) {
+  if (isStillLeading(won, context)) {
     const wasCutOff = rounds.at(-1)?.ballots.get(won.uuid)?.type === "cut off";
     if (successor) return { lead: text.stillClaims(name), rest: wasCutOff ? text.wasCutOff : "" };
     if (round.counts.length === 0) return { lead: text.leadsNow(name), rest: "" };
@@ -37,36 +37,45 @@ export function judgeLeadership(
   }
 
   const { begin, end, beganUnseen, endedUnseen, cutOff } = won;
-  const isTimed = end !== undefined && !beganUnseen && !endedUnseen && !cutOff;
+  const outage = findOutage(won, context);
+  // A leader that is cut off may keep its role for long after it has lost the lead.
+  const isTimed =
+    end !== undefined &&
+    !beganUnseen &&
+    !endedUnseen &&
+    !cutOff &&
+    end - (outage?.begin ?? end) <= LATE_REPORT_MS;
   const span = isTimed ? formatWholeSeconds(duration(end - begin)) : "";
-  const until = describeEnd(won, rounds, context);
+  const until = describeEnd(won, outage?.lost, rounds, context);
   return { lead: text.ledFor(name, span), rest: until && `, ${until}` };
+}
+
+/** An outage from which the leader returned did not end its lead. */
+function findOutage(won: Leadership, { session }: BallotContext) {
+  const { incidents, elections } = sessionHistory(session);
+  const outages = incidents.filter((each) => each.type === "leaderless");
+  return [
+    ...elections.map(({ incident, lost: each, from }) => ({
+      ...incident,
+      lost: each,
+      begin: from,
+    })),
+    ...outages,
+  ].find(
+    (each) =>
+      each.lost?.uuid === won.uuid &&
+      each.begin >= won.begin &&
+      each.begin <= (won.end ?? 0) + LATE_REPORT_MS &&
+      !("hasReturned" in each),
+  );
 }
 
 function describeEnd(
   won: Leadership,
+  lost: Election["lost"],
   rounds: readonly TableRound[],
-  context: BallotContext,
+  { session, cluster, nameOf }: BallotContext,
 ): string {
-  const { session, cluster, nameOf } = context;
-  const { incidents, elections } = sessionHistory(session);
-  const outages = incidents.filter((each) => each.type === "leaderless");
-  // An outage from which the leader returned did not end its lead.
-  const { lost } =
-    [
-      ...elections.map(({ incident, lost: each, from }) => ({
-        ...incident,
-        lost: each,
-        begin: from,
-      })),
-      ...outages,
-    ].find(
-      (each) =>
-        each.lost?.uuid === won.uuid &&
-        each.begin >= won.begin &&
-        each.begin <= (won.end ?? 0) + LATE_REPORT_MS &&
-        !("hasReturned" in each),
-    ) ?? {};
   if (lost?.transferredTo !== undefined) return text.untilIt(summaryText.handedOver);
 
   // A leader that was away had lost the lead before it met the newer term, which a replay may not reach.
@@ -126,10 +135,18 @@ function isShort(round: TableRound): boolean {
 
 /** What kept a round from a majority, if its cells show it. */
 function findHindrance(round: TableRound): keyof typeof text.hindrances | undefined {
+  // The crown may be yet to come.
+  if (mostVotesOf(round) >= (round.needed ?? Infinity)) return undefined;
+
   const absent = findVoters(round, ...AWAY, "no voter");
   if (round.ballots.size - absent.length < (round.needed ?? 0)) return "absent";
   if (round.isAsking && !isShort(round)) return undefined;
-  if (round.counts.length > 1) return "split";
+  if (round.counts.length > 1) {
+    // A late candidate may have won with votes that weren't seen, and been deposed between two reports.
+    const unseen = findVoters(round, "unknown", "answered").length;
+    return round.isRace || mostVotesOf(round) + unseen < (round.needed ?? 0) ? "split" : undefined;
+  }
+
   return findVoters(round, "refused").length > 0 ? "refused" : undefined;
 }
 

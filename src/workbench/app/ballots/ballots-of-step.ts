@@ -74,10 +74,12 @@ function momentOfStep(
   const isLast = step === steps.at(-1);
   // Without terms, a leader that is yet to step down and win again looks like the winner.
   const wonUntil = isLast ? (span.to ?? Infinity) : until;
+  // The last leader may have been deposed in the instant of its win.
+  const settledAt = Math.min(span.from + 1, span.to ?? Infinity);
 
   return {
     cluster,
-    wins: findDrawnWins(session, cluster, begin, wonUntil),
+    wins: findDrawnWins(session, cluster, settledAt, wonUntil),
     problems: allProblems(state),
     showsReports: false,
     hasBegun: ({ node, term, first }) =>

@@ -5,6 +5,8 @@ import { type Message, encode } from "#viewer/core/protocol/index.ts";
 import { fakePage } from "#tests/support/app/fake-session.ts";
 import { ballotsPicture } from "./ballots-picture.ts";
 
+type Payload = Record<string, number | boolean>;
+
 const MEMBERS = ["a", "b", "c", "d", "e"];
 
 /** a leads, with term 1 if the exporter `hasTerms`. It has won by a vote, so that there is a table. */
@@ -25,8 +27,10 @@ function watch(hasTerms = false) {
 
   const says = (name: string, state: string, term = 1): void =>
     send({ type: "nodechange", action: "update", node: nodeOf(name, state, term) });
-  const sends = (source: string, targets: string, details: string): void => {
-    for (const target of targets) send({ type: "event", source, target, details });
+  const sends = (source: string, targets: string, details: string, payload?: Payload): void => {
+    for (const target of targets) {
+      send({ type: "event", source, target, details, ...(payload && { payload }) });
+    }
   };
 
   const stands = (name: string, term = 1): void => {
@@ -154,4 +158,64 @@ it("keeps a freeze as the end of a lead when the old leader meets the newer term
   sends("b", "a", "heartbeat");
   says("a", "follower", 2);
   expect(columns()[0]).toContain("until it was frozen");
+});
+
+it("blames no split for a term whose candidate has a majority, but no crown yet", () => {
+  const { says, sends, stands, pass, columns } = watch(true);
+  says("a", "inactive");
+  for (const term of [2, 3]) {
+    stands("e", term);
+    pass(500);
+  }
+  stands("b", 2);
+  for (const voter of "cd") sends(voter, "b", "vote-granted");
+  says("b", "follower", 3);
+  expect(columns()[1]).toMatch(/^Term 2: No winner seen: b got 3 votes, 3\sneeded \|/);
+});
+
+it.each([
+  [100, "; votes were split"],
+  [5_000, ""],
+])("calls unseen votes split only if the rivals raced: %i ms apart", (gap, reason) => {
+  const { says, stands, pass, columns } = watch(true);
+  says("a", "inactive");
+  stands("e", 2);
+  pass(gap);
+  stands("b", 2);
+  pass(2_000);
+  for (const name of "eb") stands(name, 3);
+  expect(columns()[1]).toContain(`No winner seen: 1 vote seen each, 3\u00A0needed${reason} |`);
+});
+
+it("makes no rival of a member that stands well after the voters have answered", () => {
+  const { says, sends, stands, pass, columns } = watch();
+  says("a", "inactive");
+  stands("b");
+  sends("c", "b", "vote");
+  pass(800);
+  stands("d");
+  expect(columns().at(-1)).toMatch(/^Round 2: .* \| down,,,for itself,$/);
+});
+
+it("takes no answer to an earlier term for a refusal in this one", () => {
+  const { says, sends, stands, pass, columns } = watch(true);
+  says("a", "inactive");
+  stands("b", 3);
+  pass(2_000);
+  sends("c", "b", "request-vote-reply", { term: 2, granted: false });
+  expect(columns().at(-1)).toMatch(/^Term 3: .* \| down,for itself,,,$/);
+});
+
+it("doesn't say that a member leads in the column of its earlier lead", () => {
+  const { says, sends, stands, pass, columns } = watch();
+  pass(600_000);
+  says("a", "follower");
+  says("b", "leader");
+  pass(60_000);
+  says("b", "follower");
+  pass(3_000);
+  stands("b");
+  for (const voter of "cd") sends(voter, "b", "vote-granted");
+  says("b", "leader");
+  expect(columns()[0]).toMatch(/^Before: b led.* \| ,led,,,$/);
 });
