@@ -11,7 +11,14 @@ import {
 import { MAX_VOTERS } from "../inputs/setup.ts";
 import { findDoubts } from "./doubts.ts";
 import { RANGE } from "./joined-terms.ts";
-import { NO_ENTRY, type ServerCells, type TableLayout, layOut } from "./table-layout.ts";
+import { mayBePairs } from "./mixed-terms.ts";
+import {
+  type LineFault,
+  NO_ENTRY,
+  type ServerCells,
+  type TableLayout,
+  layOut,
+} from "./table-layout.ts";
 import { tableLinesIn } from "./table-lines.ts";
 
 export interface NamedLogs {
@@ -35,9 +42,12 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
   }
 
   const layout = layOut(tableLinesIn(text));
-  if (!layout.ok) return fail(`${layout.error} ${FORM}`);
+  const { servers, indexes } = layout;
+  const read = servers.map((server) => termsIn(server, layout));
+  const faults = [...layout.faults, ...read.flatMap((terms) => (terms.ok ? [] : terms.error))];
+  const [first] = faults.toSorted((a, b) => a.line - b.line);
+  if (first !== undefined) return fail(`Line ${first.line}${first.text} ${FORM}`);
 
-  const { servers, indexes } = layout.value;
   if (servers.length === 0) return fail(FORM);
   if (servers.length > MAX_VOTERS) {
     return fail(
@@ -45,13 +55,7 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
     );
   }
 
-  const shown: (readonly number[])[] = [];
-  for (const server of servers) {
-    const terms = termsIn(server, layout.value);
-    if (!terms.ok) return fail(`${terms.error} ${FORM}`);
-    shown.push(terms.value);
-  }
-
+  const shown = read.flatMap((terms) => (terms.ok ? [terms.value] : []));
   const start = Number(indexes[0]?.text ?? 1);
   const whole = fromIndexOne(shown, start);
   if (!whole.ok) {
@@ -62,7 +66,7 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
   }
 
   const { logs } = whole.value;
-  const doubts = findDoubts(layout.value, shown);
+  const doubts = findDoubts(layout, shown);
   const notes = [...doubts.map(({ note }) => note), whole.value.note];
   const typedNames = servers.map(({ name, line }) => name || `Line ${line}`);
   const broken = brokenRuleIn(logs, typedNames);
@@ -78,7 +82,7 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
   const down = names.filter((_, server) => crashed.includes(server)).map(nameInSentence);
 
   const note = sentences([
-    titleNote(layout.value),
+    titleNote(layout),
     ...notes,
     down.length > 0 && `${listOf(down)} will be down.`,
     servers.some(({ remarks }) => remarks.some((remark) => !CRASHED.test(remark))) &&
@@ -96,40 +100,45 @@ export function writeLogTable({ names, logs, crashed = [] }: NamedLogs): string 
 function termsIn(
   server: ServerCells,
   { servers, indexes }: TableLayout,
-): Result<readonly number[], string> {
+): Result<readonly number[], LineFault> {
   const { line, name, entries } = server;
   if (entries.some(({ text }) => /\p{L}\d*: /u.test(text))) {
-    return fail(`Line ${line} has several logs.`);
+    return fail({ line, text: " has several logs." });
   }
 
   const terms: number[] = [];
   for (const [at, entry] of entries.entries()) {
+    const quote = `"${entry.text.slice(0, QUOTED_LETTERS)}"`;
     if (RANGE.test(entry.text)) {
-      const quote = entry.text.slice(0, QUOTED_LETTERS);
-      return fail(
-        `Line ${entry.line}: "${quote}" could be a range or a pair. Write out each term.`,
-      );
+      return refuse(entry.line, `${quote} could be a range or a pair. Write out each term.`);
+    }
+    if (mayBePairs(entry.text)) {
+      return refuse(entry.line, `${quote} could be pairs of index and term. Write only the terms.`);
     }
 
     const term = NO_ENTRY.test(entry.text)
       ? fail(`entry ${at + 1} is missing, but a log has no gaps.`)
       : termOf(entry.text);
-    if (!term.ok) return fail(`Line ${entry.line}: ${term.error}`);
+    if (!term.ok) return refuse(entry.line, term.error);
     terms.push(term.value);
   }
 
   if (terms.length > GIVEN_LIMITS.entries) {
-    return fail(`Line ${line}: a log has at most ${GIVEN_LIMITS.entries} entries.`);
+    return refuse(line, `a log has at most ${GIVEN_LIMITS.entries} entries.`);
   }
   if (!server.isTyped && indexes.length > 0 && terms.length > indexes.length) {
-    return fail(`Line ${entries.at(-1)?.line}: a log has more terms than there are indexes.`);
+    return refuse(entries.at(-1)?.line ?? line, "a log has more terms than there are indexes.");
   }
   if (name.length > GIVEN_LIMITS.name) {
-    return fail(`Line ${line}: a name has at most ${GIVEN_LIMITS.name} characters.`);
+    return refuse(line, `a name has at most ${GIVEN_LIMITS.name} characters.`);
   }
 
   const isTaken = name !== "" && servers.find((each) => each.name === name) !== server;
-  return isTaken ? fail(`Line ${line}: two servers are called ${name}.`) : ok(terms);
+  return isTaken ? refuse(line, `two servers are called ${name}.`) : ok(terms);
+}
+
+function refuse(line: number, why: string): Result<never, LineFault> {
+  return fail({ line, text: `: ${why}` });
 }
 
 /**

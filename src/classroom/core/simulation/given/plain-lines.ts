@@ -1,5 +1,6 @@
 /** Rewrites the ways in which people type a name and its terms as "a: 1 1 2" or "a 1 1 2". */
 import { withoutChains } from "./joined-terms.ts";
+import { isMixed } from "./mixed-terms.ts";
 
 /** A remark, such as "(crashed)". "(a)" is a name, and "(1, 2)" a mistake. */
 export const REMARK = /\((\p{L}{2}[^()]*)\)/gu;
@@ -17,13 +18,19 @@ const ARROW = /^([^\t|;,":]*?[\p{L}\d)]) *(?:-+>|=>|[→⇒]|=|[–—](?=\d)|(?
  */
 const SPACED_LIST = /^([^\t|;,":]*[^\s|;,":]) +(\d+ *([|;,])(?: *\d+ *\3)* *\d+)[,;]?( *\(.*)?$/;
 
+/** A name, a space, and numbers with commas or spaces between them. */
+const MIXED_LIST = /^( *[^\s\d|;,":][^\t|;,":]*?) +(\d[\d ,]*?)[ ,]*(\(\p{L}.*)?$/u;
+const NUMBERED_NAME = /\b(?:server|node|follower|peer|replica)$/i;
+
 /** A first cell with a word and a number, as in "east 1,1,2". */
 const NUMBERED_CELL = /^[^,;]*\p{L}{2} \d+[,;]/u;
 
 export function plainLines(lines: readonly string[]): readonly string[] {
   const plain = withoutChains(lines.map(withoutMarkup).map(withPlainRemarks)).map(withPlainSigns);
   const isCsv = isSavedCsv(plain);
-  return plain.map((line) => (isCsv && NUMBERED_CELL.test(line) ? line : withSpacedList(line)));
+  return plain.map((line) =>
+    isCsv && NUMBERED_CELL.test(line) ? line : withSpacedList(withMixedList(line, plain)),
+  );
 }
 
 /**
@@ -83,6 +90,17 @@ function withoutBrackets(all: string, ...groups: readonly (string | undefined)[]
 
   const isName = /^[^\t|;,":]+$/.test(before) && before.trim() !== "";
   return isName ? `${before.replace(/[ –—-]+$/, "")}: ${log}` : before + log;
+}
+
+/** Puts a colon before such terms. Their first number ends a name like "Server 1". */
+function withMixedList(line: string, all: readonly string[]): string {
+  const [, name = "", terms = "", remarks = ""] = MIXED_LIST.exec(line) ?? [];
+  if (!isMixed(terms)) return line;
+
+  const namesakes = all.filter((each) => each.startsWith(`${name} `));
+  const isNumbered = NUMBERED_NAME.test(name) || namesakes.length > 1;
+  const rest = isNumbered ? terms.replace(/^(\d+)[ ,]+/, " $1: ") : `: ${terms}`;
+  return `${name}${rest} ${remarks}`;
 }
 
 function withSpacedList(line: string): string {

@@ -258,3 +258,58 @@ test.each([" -> ", "->", " → ", " => ", " - ", "-", " – "])(
     expect(misread(rounds)).toEqual([]);
   },
 );
+
+test.each([": ", " ", " = ", ", ", "\t"])("commas and spaces may be mixed after %j", (sign) => {
+  const random = new RandomGenerator(7);
+  const mix = (log: readonly number[]): string =>
+    log
+      .map((term, at) => (at > 0 ? pick(random, [" ", " ", ", ", ",", " , "]) : "") + term)
+      .join("");
+
+  const rounds = TYPED_NAMINGS.flatMap((naming) =>
+    Array.from({ length: 40 }, () => {
+      // Logs that begin like this can't be pairs of index and term.
+      const logs = randomLogs(random).map((log) => [1, 1, 1, 1, ...log]);
+      const names = logs.map((_, server) => naming(server));
+      const remark = (): string => (random.happens(200) ? " (slow)" : "");
+      const text = logs.map((log, at) => `${names[at]}${sign}${mix(log)}${remark()}`).join("\n");
+      return { text, cluster: { names, logs }, table: readLogTable(text) };
+    }),
+  );
+  expect(misread(rounds)).toEqual([]);
+});
+
+const SLIPS: readonly ((name: string, terms: readonly number[]) => string)[] = [
+  ...["/", ".", "+", "_"].map(
+    (by) => (name: string, terms: readonly number[]) => name + terms.join(by),
+  ),
+  (name, terms) => `${name}${terms.join(" ")} x`,
+  (name, terms) => `${name}${terms.join(", ")}, 1000`,
+  (name, terms) => `${name}${terms.join(" ")} 7-9`,
+  (name, terms) => `${name}${terms.join(" ")} - 9`,
+  () => "Current term: 3",
+];
+
+test.each([": ", " "])("a refusal names the first bad line, with %j after the names", (sign) => {
+  const random = new RandomGenerator(8);
+  const wrong = Array.from({ length: 600 }, () => {
+    const logs = randomLogs(random).map((log) => [1, 1, 1, 1, ...log]);
+    const naming = pick(random, TYPED_NAMINGS);
+    const first = random.below(logs.length);
+    const habit = random.happens(500) ? pick(random, SLIPS.slice(0, -1)) : undefined;
+
+    const rows = logs.map((log, at) => {
+      const name = naming(at) + sign;
+      const isBad = at === first || (at > first && (habit !== undefined || random.happens(400)));
+      const slip = habit ?? pick(random, at === 0 ? SLIPS.slice(0, -1) : SLIPS);
+      return isBad ? slip(name, log) : name + log.join(" ");
+    });
+
+    const titles = random.happens(300) ? [pick(random, TITLES)] : [];
+    const text = [...titles, ...rows].join("\n");
+    const table = readLogTable(text);
+    const said = table.ok ? "accepted" : table.error;
+    return new RegExp(`^Line ${titles.length + first + 1}\\b`).test(said) ? [] : `${text}\n${said}`;
+  });
+  expect(wrong.flat()).toEqual([]);
+});

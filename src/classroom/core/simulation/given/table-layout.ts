@@ -1,5 +1,4 @@
 /** Finds a table's title, its indexes, and the cells of each server, in a row or in a column. */
-import { type Result, fail, ok } from "#viewer/core/base/index.ts";
 import { GIVEN_LIMITS } from "../inputs/given-logs.ts";
 import { RANGE } from "./joined-terms.ts";
 import { REMARK, TERM_IN_NAME } from "./plain-lines.ts";
@@ -22,12 +21,21 @@ export interface ServerCells {
   readonly isTyped?: boolean;
 }
 
+/** Why a line can't be read. `text` follows "Line 3". */
+export interface LineFault {
+  readonly line: number;
+  readonly text: string;
+}
+
 export interface TableLayout {
   /** The lines that are skipped: titles, headings and questions. */
   readonly titles: readonly TableLine[];
   readonly indexes: readonly Cell[];
   readonly servers: readonly ServerCells[];
+  readonly faults: readonly LineFault[];
 }
+
+const NO_LOG = " is not a server’s log.";
 
 export const NO_ENTRY = /^(?:[-–—_∅]?|empty|none)$/i;
 const INDEX_LABEL = /^(?:(?:log )?(?:index|indexes|indices|idx)|#)$/i;
@@ -46,6 +54,8 @@ const CAPTION =
 const GROUP = /^[\p{L} ]*\b(?:followers|servers|nodes|peers|replicas|logs):?$/iu;
 /** A question or a sentence below the rows. */
 const PROSE = /\p{L}{2} \p{L}.*\?$|^(?:\p{L}+[.,]? ){2,}(?!empty|none)\p{L}+\.?$/u;
+/** A word such as "1/1/4", which is no part of a name, unlike an IP address. */
+const JOINED_NUMBERS = /^(?!\d{2,3}(?:\.\d+){3}$)\d+(?:[^\p{L}\d]+\d+)+$/u;
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
 const isEntry = (text: string): boolean =>
@@ -53,7 +63,7 @@ const isEntry = (text: string): boolean =>
 
 const hasColon = ({ cells }: TableLine): boolean => cells[0]?.endsWith(":") === true;
 
-export function layOut(lines: readonly TableLine[]): Result<TableLayout, string> {
+export function layOut(lines: readonly TableLine[]): TableLayout {
   const heading = lines.findIndex((line, at) => namesColumns(line, lines.slice(at + 1)));
   const above = lines.slice(0, Math.max(0, heading));
   const [names, ...body] = lines.slice(heading);
@@ -89,7 +99,7 @@ function serverOf(line: number, label: string, cells: readonly Cell[]): ServerCe
 
 // A row for each server.
 
-function byRows(all: readonly TableLine[]): Result<TableLayout, string> {
+function byRows(all: readonly TableLine[]): TableLayout {
   const end = all.findLastIndex(({ text }) => !PROSE.test(text.trim()));
   const table = all.slice(0, end + 1);
   const start = table.findIndex((line) => !isTitle(line, table));
@@ -97,7 +107,7 @@ function byRows(all: readonly TableLine[]): Result<TableLayout, string> {
     at >= start && at <= end && !GROUP.test(cells.join(" "));
   const titles = all.filter((line, at) => !isRow(line, at));
   const [first, ...below] = all.filter(isRow);
-  if (first === undefined) return ok({ titles, indexes: [], servers: [] });
+  if (first === undefined) return { titles, indexes: [], servers: [], faults: [] };
 
   const top = rowOf(first);
   const rows = below.map((line) => rowOf(line, NAMES_LABEL.test(top.name)));
@@ -110,16 +120,17 @@ function byRows(all: readonly TableLine[]): Result<TableLayout, string> {
     .map(({ entries }) => entries[0]?.text);
   const isNumberedServer = numbers.length > 0 && !numbers.includes(top.entries[0]?.text);
 
-  const footnote = (below.length > 0 ? below : [first]).find((line) =>
-    [top, ...rows].every((row) => isFootnote(line, row)),
-  );
-  if (footnote) return fail(`Line ${footnote.line} is not a server’s log.`);
+  const faults = (below.length > 0 ? below : [first])
+    .filter((line) => [top, ...rows].every((row) => isFootnote(line, row)))
+    .map(({ line }) => ({ line, text: NO_LOG }));
 
-  if (isLogHeading(first)) return named({ titles, indexes: [], servers: rows });
+  if (isLogHeading(first)) return named({ titles, indexes: [], servers: rows, faults });
   if (hasIndexes && (isLabelled || isAboveNames) && !isNumberedServer) {
-    return named({ titles, indexes: top.entries, servers: rows });
+    return named({ titles, indexes: top.entries, servers: rows, faults });
   }
-  return named({ titles, indexes: [], servers: [top, ...below.map((line) => rowOf(line))] });
+
+  const servers = [top, ...below.map((line) => rowOf(line))];
+  return named({ titles, indexes: [], servers, faults });
 }
 
 /** Whether the line is the heading "Server, Log". */
@@ -139,7 +150,7 @@ function isTitle(line: TableLine, all: readonly TableLine[]): boolean {
 
   const terms = entries.filter(({ text }) => isNumber(text) || RANGE.test(text)).length;
   if (terms > 1 || name === "" || INDEX_LABEL.test(name)) return false;
-  if (terms === 1 && /^leader$/i.test(name)) return false;
+  if (isMistyped(line, last)) return false;
 
   // Other headings must not be skipped, or their columns would pass for terms.
   const isProse = line.text.includes(", ") && !last.text.includes(", ");
@@ -151,6 +162,23 @@ function isTitle(line: TableLine, all: readonly TableLine[]): boolean {
   const isWrittenAlike = line.isSeparated === last.isSeparated && hasColon(line) === hasColon(last);
   const isShort = withoutDash(entries).length === 1 && name.length <= GIVEN_LIMITS.name;
   return !(isWrittenAlike && isShort && (terms === 1 || entries[0]?.text.length === 1));
+}
+
+/** Whether a line is a log with signs between its terms, as "Ann: 1/1/4", and not a dated title. */
+function isMistyped(line: TableLine, last: TableLine): boolean {
+  const { name, entries } = rowOf(line);
+  const termsOf = (row: TableLine): string =>
+    rowOf(row)
+      .entries.map(({ text }) => text)
+      .join(" ");
+  const signOf = (row: TableLine): string | undefined => /[^\d\s]/.exec(termsOf(row))?.[0];
+  if (!/^\d/.test(entries[0]?.text ?? "")) return false;
+  if (/^leader$/i.test(name)) return true;
+  if (hasColon(line) !== hasColon(last) || name.length > GIVEN_LIMITS.name) return false;
+
+  const numbers = termsOf(line).match(/\d+/g) ?? [];
+  if (signOf(line) === undefined || numbers.some(({ length }) => length === 4)) return false;
+  return hasColon(line) || signOf(line) === signOf(last) || numbers.length > 3;
 }
 
 /** Whether a line has only words, and isn't a server like the `other` with an empty log. */
@@ -177,7 +205,9 @@ function rowOf({ line, cells: all, isSeparated }: TableLine, hasName = false): S
 
 /** Joins the words before the first term into one name. */
 function wordsOf(cells: readonly string[]): readonly string[] {
-  const found = cells.findIndex(isEntry);
+  const found = cells.findIndex(
+    (cell, at) => isEntry(cell) || (at > 0 && JOINED_NUMBERS.test(cell)),
+  );
   const end = found < 0 ? cells.length : found;
   return end === 0 ? cells : [cells.slice(0, end).join(" "), ...cells.slice(end)];
 }
@@ -196,7 +226,7 @@ function withoutDash(entries: readonly Cell[]): readonly Cell[] {
 }
 
 /** Completes the names, and refuses rows that have none, or one that no server has. */
-function named(layout: TableLayout): Result<TableLayout, string> {
+function named(layout: TableLayout): TableLayout {
   const rows = layout.servers;
   const whole = rows.map((row) => {
     const [number, ...entries] = row.entries;
@@ -215,8 +245,9 @@ function named(layout: TableLayout): Result<TableLayout, string> {
   const nameless = servers.find(
     ({ name }, at) => name === "" && (at > 0 || servers.some((each) => each.name === "S1")),
   );
+  const faults = [...layout.faults];
   if (nameless && servers.some(({ name }) => name !== "")) {
-    return fail(`Line ${nameless.line} has no name, unlike others.`);
+    faults.push({ line: nameless.line, text: " has no name, unlike others." });
   }
 
   // Beside "east 1" and "east 2", the line "west 1 1" has one term or two.
@@ -226,15 +257,15 @@ function named(layout: TableLayout): Result<TableLayout, string> {
       TERM_IN_NAME.test(name) ||
       (hasNumbers && isSpaced && entries.length > 0 && /^\D+$/.test(name) && !LEADER.test(name)),
   );
-  if (unclear) return fail(`Line ${unclear.line} needs a colon after the name.`);
+  if (unclear) faults.push({ line: unclear.line, text: " needs a colon after the name." });
 
   const other = servers.find(({ name }) => STATE_LABEL.test(name) || CAPTION.test(name));
-  if (other === undefined) return ok({ ...layout, servers });
-  return fail(
-    INDEX_LABEL.test(other.name)
-      ? `Line ${other.line}: the indexes must stand above the logs, and count up.`
-      : `Line ${other.line} is not a server’s log.`,
-  );
+  if (other !== undefined) {
+    const misplaced = ": the indexes must stand above the logs, and count up.";
+    faults.push({ line: other.line, text: INDEX_LABEL.test(other.name) ? misplaced : NO_LOG });
+  }
+
+  return { ...layout, servers, faults };
 }
 
 // A column for each server.
@@ -260,12 +291,14 @@ function namesColumns(line: TableLine, below: readonly TableLine[]): boolean {
   const areNames = !isNumber(corner) && others.length > 0 && others.every((text) => !isEntry(text));
   const isNameless = ({ cells }: TableLine): boolean =>
     isEntry((cells[0] ?? "").replace(REMARK, ""));
-  if (!areNames || below.length === 0 || isLogHeading(line) || !below.every(isNameless)) {
-    return false;
-  }
+  if (!areNames || below.length === 0 || isLogHeading(line)) return false;
+
+  // Below names of one series, a word in the first column is a mistake, and no server's name.
+  const isSeries = areAlike(texts.at(-1) ?? "", texts.at(-2) ?? "");
+  if (below.filter(isNameless).length < below.length / (isSeries ? 2 : 1)) return false;
 
   if (line.text.includes(", ") && !below[0]?.text.includes(", ")) return false;
-  if (INDEX_LABEL.test(corner) || areAlike(texts.at(-1) ?? "", texts.at(-2) ?? "")) return true;
+  if (INDEX_LABEL.test(corner) || isSeries) return true;
   const isCut = line.isSeparated ? below[0]?.isSeparated === true : /\S {2,}\S/.test(line.text);
   return isCut && !CAPTION.test(line.text);
 }
@@ -274,19 +307,20 @@ function byColumns(
   titles: readonly TableLine[],
   heading: TableLine,
   body: readonly TableLine[],
-): Result<TableLayout, string> {
+): TableLayout {
   const headings = [...headingsOf(heading)];
   const indent = headings[0]?.from ?? 0;
   const hasBlankCorner = body.every(({ text }) => text.search(/\S(?!\S)/) < indent);
   if (hasBlankCorner) headings.unshift({ text: "", from: 0 });
 
   const rows: (readonly string[])[] = [];
+  const faults: LineFault[] = [];
   for (const line of body) {
     const cells = heading.isSeparated ? line.cells : alignedCells(line, headings);
     if (cells === undefined || cells.length > headings.length) {
-      return fail(
-        `Line ${line.line}: its terms don’t stand below the names in line ${heading.line}.`,
-      );
+      const text = `: its terms don’t stand below the names in line ${heading.line}.`;
+      faults.push({ line: line.line, text });
+      break;
     }
     rows.push(cells);
   }
@@ -300,16 +334,16 @@ function byColumns(
   );
   const [corner, ...others] = columns;
   if (corner === undefined || !(corner.name === "" || INDEX_LABEL.test(corner.name))) {
-    return withoutStrayColumn({ titles, indexes: [], servers: columns });
+    return withoutStrayColumn({ titles, indexes: [], servers: columns, faults });
   }
 
   const wrong = corner.entries.find((_, at, all) => !countsUp(all.slice(0, at + 1)));
-  if (wrong) return fail(`Line ${wrong.line}: the indexes must count up.`);
-  return withoutStrayColumn({ titles, indexes: corner.entries, servers: others });
+  if (wrong) faults.push({ line: wrong.line, text: ": the indexes must count up." });
+  return withoutStrayColumn({ titles, indexes: corner.entries, servers: others, faults });
 }
 
 /** Refuses a column that is likely something else, as in "Nr, S1, S2" or "S1, S2, Copies". */
-function withoutStrayColumn(layout: TableLayout): Result<TableLayout, string> {
+function withoutStrayColumn(layout: TableLayout): TableLayout {
   const { servers } = layout;
   const apart = servers.filter(({ name }) => !servers.some((each) => areAlike(name, each.name)));
   const stray = apart.find(
@@ -318,11 +352,12 @@ function withoutStrayColumn(layout: TableLayout): Result<TableLayout, string> {
       STATE_LABEL.test(name) ||
       (apart.length < servers.length && !LEADER.test(name)),
   );
-  if (stray === undefined) return ok(layout);
-  return fail(
-    `Line ${stray.line}: the column "${stray.name}" is not a server’s log. ` +
-      'Only a first column called "index" may be something else.',
-  );
+  if (stray === undefined) return layout;
+
+  const text =
+    `: the column "${stray.name}" is not a server’s log. ` +
+    'Only a first column called "index" may be something else.';
+  return { ...layout, faults: [...layout.faults, { line: stray.line, text }] };
 }
 
 /** A line with fewer words than there are columns must have each word below its heading. */

@@ -1,6 +1,7 @@
 /** Cuts the lines of a typed or pasted table into cells. */
 import { cellsIn } from "#viewer/core/base/index.ts";
-import { plainLines } from "./plain-lines.ts";
+import { mayBePairs } from "./mixed-terms.ts";
+import { REMARK, plainLines } from "./plain-lines.ts";
 
 export interface TableLine {
   /** Counted from 1. */
@@ -48,13 +49,21 @@ function cut(text: string): Pick<TableLine, "cells" | "isSeparated"> {
   return { cells: [name.trim(), ...cells], isSeparated: false };
 }
 
-/** Cuts at one kind of separator only, so that pairs such as "1,1 2,2" don't pass for terms. */
+/** Cuts at one kind of separator. Only commas may be mixed with spaces. */
 export function cutAtSeparator(text: string): Pick<TableLine, "cells" | "isSeparated"> {
   const separator = SEPARATORS.find((sign) => text.includes(sign));
   if (separator === undefined) return { cells: text.match(WORD) ?? [], isSeparated: false };
+  if (mayBePairs(text.replace(REMARK, "").trim())) return { cells: [text], isSeparated: true };
 
-  const cells = separator === "|" ? text.replace(/^ *\|/, "").split("|") : cellsIn(text, separator);
-  return { cells: (cells ?? [text]).map((cell) => cell.trim()), isSeparated: true };
+  const parts = separator === "|" ? text.replace(/^ *\|/, "").split("|") : cellsIn(text, separator);
+  const cells = (parts ?? [text]).map((cell) => cell.trim());
+  const mayMix = separator === "," && !text.includes('"');
+  return { cells: mayMix ? cells.flatMap(cutAtSpaces) : cells, isSeparated: true };
+}
+
+/** A cell that begins with a term may have more of them. "3 May" and "1 (crashed)" don't. */
+function cutAtSpaces(cell: string): readonly string[] {
+  return /^\d+ +(?!\p{L}{2}|\(\p{L})\S/u.test(cell) ? (cell.match(WORD) ?? []) : [cell];
 }
 
 /** Removes the empty columns to the left of a spreadsheet's table, and empty cells to its right. */
