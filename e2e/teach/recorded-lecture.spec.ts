@@ -102,7 +102,7 @@ test("a link opens a chapter's step, and neither closing nor going back loses th
   expect(await click(page, "PageUp")).toContain("host-2 is elected leader");
 });
 
-test("a reload keeps any slide, and Home and End go to the lecture's ends", async ({
+test("a link or a reload opens any slide, and Home and End go to the lecture's ends", async ({
   page,
   plain,
 }) => {
@@ -117,19 +117,28 @@ test("a reload keeps any slide, and Home and End go to the lecture's ends", asyn
   await clickUntil(page, "keeps a log");
   await expect(log).toBeVisible();
   expect(await widthOfGraph()).toBeCloseTo(width ?? 0);
-  await expect(page).not.toHaveURL(/write=|step=/);
+  await expect(page).toHaveURL(/\?sample=lecture(&projector=wait)?&slide=log$/);
 
   // The next chapter lies only a second further on, and its write must not wait as a stop.
   await clickUntil(page, "three of five have K");
   await expect(page.getByText(/^Next: /)).toHaveCount(0);
 
+  expect(await click(page, "PageUp")).toContain("Is that a majority?");
+  await page.reload();
+  await expect(sentence(page)).toContainText("Is that a majority?", READING);
+  expect(await click(page)).toContain("three of five have K");
+
   await page.keyboard.press("End");
   await expect(sentence(page)).toContainText("the end of the recorded lecture", READING);
-  await page.reload();
-  await expect(sentence(page)).toContainText("the end of the recorded lecture", READING);
+  await click(page, "PageUp");
+  const link = page.url();
+  await page.goto("about:blank");
+  await page.goto(link);
+  await expect(sentence(page)).toContainText("Rule 3", READING);
   await page.keyboard.press("Home");
   await expect(sentence(page)).toContainText(FIRST);
 
+  await clickUntil(page, "Is that a majority?");
   await clickUntil(page, "What if the leader fails?");
   expect(await widthOfGraph()).toBeCloseTo(width ?? 0);
   await page.reload();

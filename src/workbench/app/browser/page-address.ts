@@ -23,6 +23,7 @@ export type Parameter =
   | "request"
   | "return"
   | "step"
+  | "slide"
   | "embed"
   | "time"
   | "theme"
@@ -76,6 +77,8 @@ export function readAddress(href = window.location.href) {
     request: parameter("request"),
     return: parameter("return"),
     step: stepIn(parameter("step")),
+    /** A slide or question of the recorded lecture that no step names. */
+    slide: parameter("slide"),
     isEmbedded: parameter("embed") !== undefined,
     /** Whether an embedded page shows the time bar, which it hides by default. */
     hasTime: parameter("time") !== undefined,

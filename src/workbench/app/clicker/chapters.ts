@@ -35,8 +35,10 @@ export interface Slide {
   readonly from?: string;
   /** In place of the chapter's parts. */
   readonly shows?: readonly Part[];
+  /** Its name in a link, if no step names it. Links are stored, so a name never changes. */
+  readonly link?: string;
   /** The question that is asked over the slide before, and that this one answers. */
-  readonly asked?: string;
+  readonly asked?: readonly [link: string, question: string];
 }
 
 export interface Chapter {
@@ -61,12 +63,14 @@ export const CHAPTERS: readonly Chapter[] = [
     shows: [],
     slides: [
       {
+        link: "cluster",
         says: [
           "One server can crash, so we keep our files on five: a cluster.",
           "Raft is the set of rules that keeps them alike. We recorded real ones. Press › to go on.",
         ],
       },
       {
+        link: "leader",
         says: [
           "One server is the leader, drawn in gold.",
           "It decides the order of all changes to the data. The blue ones are its followers.",
@@ -74,6 +78,7 @@ export const CHAPTERS: readonly Chapter[] = [
         shows: ["roles"],
       },
       {
+        link: "heartbeats",
         says: [
           "The leader sends heartbeats, again and again.",
           "These messages tell the followers that it is still there.",
@@ -81,6 +86,7 @@ export const CHAPTERS: readonly Chapter[] = [
         shows: ["roles", "heartbeats"],
       },
       {
+        link: "timers",
         says: [
           "Each follower has a timer: the thin ring around it.",
           "Each heartbeat refills it. If it drains away, the follower takes the leader for dead.",
@@ -88,6 +94,7 @@ export const CHAPTERS: readonly Chapter[] = [
         shows: ["roles", "heartbeats", "timers"],
       },
       {
+        link: "terms",
         says: [
           "Time is divided into numbered terms, each with at most one leader.",
           "This is term 1. A new leader will need a higher term.",
@@ -95,6 +102,7 @@ export const CHAPTERS: readonly Chapter[] = [
         shows: [...GRAPH, "heartbeats", "timers"],
       },
       {
+        link: "log",
         says: [
           "Each server keeps a log: a row of changes, called entries.",
           "The index on top numbers them. The 1 says that entries 1 to 9 were made in term 1.",
@@ -110,6 +118,7 @@ export const CHAPTERS: readonly Chapter[] = [
     shows: COPIES,
     slides: [
       {
+        link: "write",
         says: [
           "We ask host-3 to make a folder.",
           "A request to change the data is called a write.",
@@ -139,6 +148,7 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         step: ["sent"],
+        link: "majority",
         says: [
           "The leader waits until a majority has K: more than half.",
           "That is three of five. Its squares count the copies, and the wedge marks the third.",
@@ -146,7 +156,7 @@ export const CHAPTERS: readonly Chapter[] = [
         shows: [...GRAPH, "log", "copies"],
       },
       {
-        asked: "Suppose only two followers store K. Is that a majority?",
+        asked: ["is-it-a-majority", "Suppose only two followers store K. Is that a majority?"],
         step: ["committed"],
         says: [
           "Yes: with the leader’s own copy, three of five have K.",
@@ -182,6 +192,7 @@ export const CHAPTERS: readonly Chapter[] = [
     shows: [...GRAPH, "timers"],
     slides: [
       {
+        link: "crash",
         says: [
           "What if the leader fails?",
           "We are about to crash host-1. A timer may run out anywhere in its dashed part.",
@@ -223,7 +234,7 @@ export const CHAPTERS: readonly Chapter[] = [
         ],
       },
       {
-        asked: "The other three have already voted in term 2. May they vote again?",
+        asked: ["vote-again", "The other three have already voted in term 2. May they vote again?"],
         step: ["answer"],
         says: [
           "Yes: a server has one vote in each term.",
@@ -246,6 +257,7 @@ export const CHAPTERS: readonly Chapter[] = [
     shows: [...LOGS, "overwritten"],
     slides: [
       {
+        link: "cut",
         says: [
           "host-1 is back. What if the network fails?",
           "We are about to cut the leader off from the others, and to send it a write.",
@@ -287,7 +299,7 @@ export const CHAPTERS: readonly Chapter[] = [
         ],
       },
       {
-        asked: "The logs disagree about entry 11: W or G. Which stays?",
+        asked: ["which-stays", "The logs disagree about entry 11: W or G. Which stays?"],
         step: ["overwritten"],
         says: [
           "G stays: it is committed, and W never was.",
@@ -303,6 +315,7 @@ export const CHAPTERS: readonly Chapter[] = [
     shows: LOGS,
     slides: [
       {
+        link: "restart",
         says: [
           "How does a follower catch up?",
           "We have crashed host-5, and it has missed write H.",
@@ -323,7 +336,7 @@ export const CHAPTERS: readonly Chapter[] = [
         ],
       },
       {
-        asked: "Compare the two frames. Will host-5 accept entry 12?",
+        asked: ["accept-entry", "Compare the two frames. Will host-5 accept entry 12?"],
         step: ["accepts"],
         says: ["Yes: its entry 11 is of term 5 too.", "host-5 stores entry 12, and has caught up."],
       },
@@ -336,6 +349,7 @@ export const CHAPTERS: readonly Chapter[] = [
     shows: GRAPH,
     slides: [
       {
+        link: "old-leader",
         says: [
           "Later, host-4 leads term 9, and we pause its program.",
           "The others can’t reach it, so they elect host-1, in term 11.",
@@ -349,7 +363,7 @@ export const CHAPTERS: readonly Chapter[] = [
         ],
       },
       {
-        asked: "Two servers now act as leader. Will host-5 follow host-4?",
+        asked: ["follow-old-leader", "Two servers now act as leader. Will host-5 follow host-4?"],
         step: ["refuses"],
         says: ["No: host-5 is in term 11.", "A server refuses every message from an older term."],
       },
@@ -369,6 +383,7 @@ export const CHAPTERS: readonly Chapter[] = [
     shows: COPIES,
     slides: [
       {
+        link: "no-majority",
         says: [
           "What if most servers fail?",
           "We are about to crash three followers, and to send a write.",
@@ -409,8 +424,12 @@ export const CHAPTERS: readonly Chapter[] = [
         ],
       },
       {
-        asked: "A majority has Q, from an earlier term. Does host-2 commit it?",
+        asked: [
+          "commit-old-entry",
+          "A majority has Q, from an earlier term. Does host-2 commit it?",
+        ],
         step: ["stored", 1],
+        link: "own-term",
         says: [
           "No: a majority is enough only for an entry of the leader’s own term.",
           "A later leader might still overwrite an older one, until a new entry is committed after it.",
@@ -455,7 +474,7 @@ export const CHAPTERS: readonly Chapter[] = [
         ],
       },
       {
-        asked: "Compare the two frames. Will host-4 accept?",
+        asked: ["accept-gap", "Compare the two frames. Will host-4 accept?"],
         step: ["refuses"],
         says: ["No: its log ends at entry 12.", "It refuses, because a log must have no gaps."],
       },
@@ -483,6 +502,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         from: "A crash",
         step: ["role", 5],
+        link: "rule-1",
         says: [
           "Rule 1: A leader needs the votes of a majority.",
           "Each server has one vote in a term, so no term has two leaders.",
@@ -492,6 +512,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         from: "A write",
         step: ["committed"],
+        link: "rule-2",
         says: [
           "Rule 2: A leader commits its new entry once a majority has it.",
           "So five servers can go on with two of them down.",
@@ -501,6 +522,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         from: "A cut",
         step: ["overwritten"],
+        link: "rule-3",
         says: [
           "Rule 3: The followers’ logs are made to match the leader’s.",
           "An entry like W may be overwritten, but a committed one never is.",
@@ -510,6 +532,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         from: "A write",
         step: ["applied"],
+        link: "end",
         says: [
           "That is Raft: one leader, one log, and a majority to decide.",
           "This is the end of the recorded lecture.",

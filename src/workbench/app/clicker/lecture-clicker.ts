@@ -2,11 +2,12 @@
 import { handBackKeys } from "#viewer/app/input/focus.ts";
 import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import { Clicker } from "./clicker.ts";
-import { readAddress, readNote, writeNote } from "../browser/index.ts";
+import { readAddress, updateAddress } from "../browser/index.ts";
 import { type OwnKeys, isRead, whenRead } from "../slow-motion/index.ts";
 import { type AppStore, type Session, type SlowMotion, isAsking } from "../store/index.ts";
 import { countEarlyChapters, findReplay, findSlide, withSlides } from "./chapter-replay.ts";
 import { CHAPTERS } from "./chapters.ts";
+import { ask } from "./quiz.ts";
 import "./lecture.css";
 
 const text = {
@@ -20,6 +21,8 @@ const text = {
 interface Place {
   readonly chapter: number;
   readonly step: number;
+  /** The question that follows that slide is in view. */
+  readonly isQuestion?: boolean;
 }
 
 const START: Place = { chapter: 0, step: 0 };
@@ -42,8 +45,8 @@ export class LectureClicker extends Clicker {
   #shown: Replay | undefined;
   /** The slide to open as soon as it has been read. Any move in a replay takes that back. */
   #awaited: Place | undefined;
-  /** The slide that was in view before a reload, if the address can't name it. */
-  #noted: Place | undefined;
+  /** The slide that the address named at the start. */
+  #named: Place | undefined;
 
   constructor(store: AppStore) {
     super(store);
@@ -53,8 +56,8 @@ export class LectureClicker extends Clicker {
   override start(): () => void {
     const { session, slowMotion } = this.#store.getState();
     session?.playhead?.pause();
-    this.#noted = findNotedPlace();
-    if (slowMotion === undefined) this.#await(this.#noted ?? START);
+    this.#named = findPlace(readAddress().slide);
+    if (slowMotion === undefined) this.#await(this.#named ?? START);
 
     const stops = [
       super.start(),
@@ -76,6 +79,7 @@ export class LectureClicker extends Clicker {
         (read) => countEarlyChapters(read) > 0,
       ),
       () => this.#withdrawOffer(),
+      () => this.#shown && updateAddress({ slide: undefined }),
     ];
 
     return () => {
@@ -83,16 +87,34 @@ export class LectureClicker extends Clicker {
     };
   }
 
+  /** A question is a slide like any other: it comes before its answer, in both directions. */
   override goOn(): boolean {
-    const { slowMotion } = this.#store.getState();
-    const hasStep = slowMotion && slowMotion.step < slowMotion.replay.steps.length - 1;
-    return hasStep ? super.goOn() : this.#turnChapter(1);
+    const state = this.#store.getState();
+    const { slowMotion } = state;
+    const next = slowMotion?.replay.steps[slowMotion.step + 1];
+    if (slowMotion === undefined || next === undefined) return this.#turnChapter(1);
+    if (next.asked === undefined || isAsking(state)) return super.goOn();
+
+    ask(this.#store, slowMotion.step, next.asked);
+    return true;
   }
 
   override goBack(): boolean {
     const state = this.#store.getState();
-    const hasStep = state.slowMotion && (state.slowMotion.step > 0 || isAsking(state));
-    return hasStep ? super.goBack() : this.#turnChapter(-1);
+    const { slowMotion } = state;
+    if (!slowMotion || (slowMotion.step === 0 && !isAsking(state))) return this.#turnChapter(-1);
+    if (!this.#isInView()) return super.goBack();
+
+    const { replay, step } = slowMotion;
+    const asked = replay.steps[step]?.asked;
+    if (isAsking(state)) {
+      state.showStep(step);
+    } else if (asked === undefined) {
+      state.showStep(step - 1);
+    } else {
+      ask(this.#store, step - 1, asked);
+    }
+    return true;
   }
 
   /** Opens the next or the previous chapter, or returns to the one that was left. */
@@ -119,6 +141,7 @@ export class LectureClicker extends Clicker {
    */
   #pause(left: SlowMotion | undefined): void {
     const { session, setOffer } = this.#store.getState();
+    updateAddress({ slide: undefined });
     setOffer({ text: text.paused, label: text.resume, accept: () => this.#resume() });
     if (left === undefined || left.replay.title !== this.#shown?.title) return;
 
@@ -179,11 +202,10 @@ export class LectureClicker extends Clicker {
 
     const { replay, step, isPlaying } = slowMotion;
     const linked = replay.steps[step];
-    const hasNoLink = replay.type === "stills" || linked?.parts?.length === 0;
-    writeNote("slide", hasNoLink ? linked?.headline : undefined);
+    updateAddress({ slide: this.#isInView() ? nameSlide(slowMotion, this.#place) : undefined });
 
     if (this.#isInView()) {
-      this.#place = { ...this.#place, step };
+      this.#place = { chapter: this.#place.chapter, step };
       return;
     }
 
@@ -193,7 +215,7 @@ export class LectureClicker extends Clicker {
     );
     const chapter = CHAPTERS[index];
     if (chapter === undefined) return;
-    if (this.#shown === undefined && this.#noted?.chapter === index) return this.#open(this.#noted);
+    if (this.#shown === undefined && this.#named?.chapter === index) return this.#open(this.#named);
     if (isPlaying) return this.#open({ chapter: index, step: 0 });
 
     const place = { chapter: index, step: findSlide(session, chapter, replay, linked) };
@@ -216,12 +238,26 @@ export class LectureClicker extends Clicker {
     session?.playhead?.seek(replay.steps.at(-1)?.at ?? session.liveTime());
     this.forgetStops();
     startSlowMotion({ replay, step: place.step, isPlaying: false });
+
+    const asked = replay.steps[place.step + 1]?.asked;
+    if (place.isQuestion && asked !== undefined) ask(this.#store, place.step, asked);
   }
 }
 
-function findNotedPlace(): Place | undefined {
-  const headline = readNote("slide");
+/** The link's name for the slide or question in view. Undefined if its step names it. */
+function nameSlide({ replay, step, prompt }: SlowMotion, { chapter }: Place): string | undefined {
+  // A linked step may stand among the slides, so their indexes are of no use.
+  const slideAt = (index: number) =>
+    CHAPTERS[chapter]?.slides.find(({ says }) => says[0] === replay.steps[index]?.headline);
+  return prompt?.isQuestion ? slideAt(step + 1)?.asked?.[0] : slideAt(step)?.link;
+}
+
+function findPlace(name: string | undefined): Place | undefined {
+  if (name === undefined) return undefined;
   return CHAPTERS.flatMap(({ slides }, chapter) =>
-    slides.flatMap(({ says }, step) => (says[0] === headline ? { chapter, step } : [])),
+    slides.flatMap(({ link, asked }, step) => {
+      if (asked?.[0] === name) return { chapter, step: step - 1, isQuestion: true };
+      return link === name ? { chapter, step } : [];
+    }),
   )[0];
 }

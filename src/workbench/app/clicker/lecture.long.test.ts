@@ -35,6 +35,7 @@ const newPage = () => fakePage({ type: "recording", title: "A lecture" }, 65_536
 const whole = newPage();
 const clicker = new LectureClicker(whole.store);
 const screens: ReturnType<typeof look>[] = [];
+const slideNames: (string | undefined)[] = [];
 const { entries, start, end } = readRun(
   new URL("../slow-motion/pfsd-lecture.ndjson.gz", import.meta.url),
 );
@@ -76,13 +77,19 @@ beforeAll(async () => {
   vi.stubGlobal("window", globalThis);
   vi.stubGlobal("location", { href: "http://localhost/?sample=lecture" });
   vi.stubGlobal("parent", globalThis);
-  vi.stubGlobal("history", { state: null, replaceState: () => undefined });
+  vi.stubGlobal("history", {
+    state: null,
+    replaceState: (_: unknown, __: string, href = location.href) => {
+      location.href = href;
+    },
+  });
   read(whole);
 
   stop = clicker.start();
   await vi.dynamicImportSettled();
   while (whole.store.getState().notice === undefined) {
     screens.push(look());
+    slideNames.push(readAddress().slide);
     clicker.goOn();
   }
 }, 120_000);
@@ -101,8 +108,8 @@ test("at most 70 clicks lead through every slide of every chapter, in order", ()
     CHAPTERS.map(({ title }, index) => `Recording, ${index + 1} of 9: ${title}`),
   );
   expect(screens.map(({ said }) => said)).toEqual(
-    CHAPTERS.flatMap(({ slides }) => slides).flatMap(({ asked = [], says }) =>
-      [asked, says.join(" ")].flat(),
+    CHAPTERS.flatMap(({ slides }) => slides).flatMap(({ asked, says }) =>
+      [asked?.[1] ?? [], says.join(" ")].flat(),
     ),
   );
   expect(screens.length).toBeLessThanOrEqual(70);
@@ -276,15 +283,72 @@ test("a question shows no later step and no title, and adds no step to the repla
   }
 });
 
-test("going back leads to the first slide, and answered questions don't come again", () => {
-  for (let count = screens.length; count > 0; count -= 1) clicker.goBack();
-  expect(look().said).toBe(screens[0]?.said);
-
-  for (let count = screens.length; count > 0; count -= 1) {
-    clicker.goOn();
-    expect(look().isQuestion).toBe(false);
+test("going back shows every slide and question, and so does a second run", () => {
+  for (const { said } of screens.toReversed()) {
+    expect(look().said).toBe(said);
+    clicker.goBack();
   }
-  expect(look().said).toBe(screens.at(-1)?.said);
+
+  for (const start of [() => undefined, () => clicker.keys.first?.()]) {
+    start();
+    for (const { said } of screens) {
+      expect(look().said).toBe(said);
+      clicker.goOn();
+    }
+  }
+});
+
+test("each slide and question has a link of its own", () => {
+  const links = screens.map((screen, n) => {
+    const steps = nameSteps(singlesOf(screen.replay.steps), linkClock(whole.live));
+    const step = screen.replay.type === "stills" ? -1 : unfoldedStepIndex(screen);
+    return slideNames[n] ?? steps[step ?? -1];
+  });
+  expect(screens.filter((_, n) => links[n] === undefined).map(({ said }) => said)).toEqual([]);
+  expect(new Set(links).size).toBe(screens.length);
+});
+
+test("a slide's name opens it, and stored names stay", () => {
+  const named = screens.flatMap(({ said }, n) =>
+    slideNames[n] ? { name: slideNames[n], said } : [],
+  );
+  expect(named.map(({ name, said }) => `${name}: ${said.slice(0, 30)}`)).toMatchInlineSnapshot(`
+    [
+      "cluster: One server can crash, so we ke",
+      "leader: One server is the leader, draw",
+      "heartbeats: The leader sends heartbeats, a",
+      "timers: Each follower has a timer: the",
+      "terms: Time is divided into numbered ",
+      "log: Each server keeps a log: a row",
+      "write: We ask host-3 to make a folder",
+      "majority: The leader waits until a major",
+      "is-it-a-majority: Suppose only two followers sto",
+      "crash: What if the leader fails? We a",
+      "vote-again: The other three have already v",
+      "cut: host-1 is back. What if the ne",
+      "which-stays: The logs disagree about entry ",
+      "restart: How does a follower catch up? ",
+      "accept-entry: Compare the two frames. Will h",
+      "old-leader: Later, host-4 leads term 9, an",
+      "follow-old-leader: Two servers now act as leader.",
+      "no-majority: What if most servers fail? We ",
+      "commit-old-entry: A majority has Q, from an earl",
+      "own-term: No: a majority is enough only ",
+      "accept-gap: Compare the two frames. Will h",
+      "rule-1: Rule 1: A leader needs the vot",
+      "rule-2: Rule 2: A leader commits its n",
+      "rule-3: Rule 3: The followers’ logs ar",
+      "end: That is Raft: one leader, one ",
+    ]
+  `);
+
+  for (const { name, said } of named) {
+    stop();
+    whole.store.getState().endSlowMotion();
+    location.href = `http://localhost/?sample=lecture&slide=${name}`;
+    stop = clicker.start();
+    expect([look().said, readAddress().slide]).toEqual([said, name]);
+  }
 });
 
 test("Esc holds every picture, and the next click goes on from it", async () => {

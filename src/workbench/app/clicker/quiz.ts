@@ -2,8 +2,7 @@
  * Asks the class before a step tells it. A replay has at most one question, and none comes twice
  * with the same answer. The page loads this when the clicker starts.
  */
-import type { NameOfUuid } from "#workbench/core/history/detect/incidents/index.ts";
-import type { Replay, ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   type Question,
   findQuestions,
@@ -14,12 +13,6 @@ import { memberNames } from "../ui/session-history.ts";
 import "./quiz.css";
 
 const TITLE = "A question for the class";
-
-interface Posed extends Pick<Question, "over" | "answeredIn"> {
-  /** It is not asked once a question with one of these keys has been answered. */
-  readonly keys: readonly string[];
-  word(nameOf: NameOfUuid): ReturnType<typeof wordQuestion>;
-}
 
 export class Quiz {
   readonly #store: AppStore;
@@ -41,18 +34,17 @@ export class Quiz {
     const question = questionsOf(replay).find(
       (each) =>
         (isAsked ? each.over : each.answeredIn - 1) === step &&
-        !each.keys.some((key) => this.#done.has(key)),
+        !keysOf(each, replay).some((key) => this.#done.has(key)),
     );
     if (question === undefined) return false;
 
-    const words = question.word(memberNames(session, cluster));
+    const words = wordQuestion(question, replay, memberNames(session, cluster));
     if (isAsked) {
-      for (const key of question.keys) this.#done.add(key);
+      for (const key of keysOf(question, replay)) this.#done.add(key);
       const answered = withWords(replay, question.answeredIn, words.answer, words.reason);
       showStep(question.answeredIn, { isQuestion: false, replay: answered });
     } else {
-      const asked = withWords(replay, question.over, words.asked, "");
-      showStep(question.over, { isQuestion: true, replay: cutAfter(asked, question.over) });
+      ask(this.#store, question.over, words.asked);
     }
 
     return true;
@@ -72,22 +64,22 @@ export class Quiz {
   }
 }
 
-/** The recorded lecture's slides bring their questions. In any other replay they are looked for. */
-function questionsOf(replay: Replay): readonly Posed[] {
-  const { type, steps } = replay;
-  if (steps[0]?.leavesOut !== undefined) return steps.flatMap(questionBefore);
-
-  return findQuestions(replay).map((question) => ({
-    ...question,
-    keys: [`${question.kind} ${question.answer}`, `${type} ${steps[0]?.at}`],
-    word: (nameOf) => wordQuestion(question, replay, nameOf),
-  }));
+/** The recorded lecture's slides bring their own questions. */
+function questionsOf(replay: Replay): readonly Question[] {
+  return replay.steps[0]?.leavesOut === undefined ? findQuestions(replay) : [];
 }
 
-function questionBefore({ asked, headline, explanation }: ReplayStep, index: number): Posed | [] {
-  if (asked === undefined) return [];
-  const words = { asked, answer: headline, reason: explanation };
-  return { over: index - 1, answeredIn: index, keys: [asked], word: () => words };
+/** A question is not asked once one with any of these keys has been answered. */
+function keysOf({ kind, answer }: Question, { type, steps }: Replay): readonly string[] {
+  return [`${kind} ${answer}`, `${type} ${steps[0]?.at}`];
+}
+
+/** Shows a question in place of the sentence of the step `over`. */
+export function ask(store: AppStore, over: number, question: string): void {
+  const { slowMotion, showStep } = store.getState();
+  if (slowMotion === undefined) return;
+  const asked = withWords(slowMotion.replay, over, question, "");
+  showStep(over, { isQuestion: true, replay: cutAfter(asked, over) });
 }
 
 function withWords(replay: Replay, index: number, headline: string, explanation: string): Replay {

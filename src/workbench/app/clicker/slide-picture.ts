@@ -44,7 +44,7 @@ export function drawSlides(
       hidesRoles: !shows.includes("roles"),
       keepsSize: true,
       leavesOut: listLeftOut(step, shows),
-      ...(asked !== undefined && { asked }),
+      ...(asked !== undefined && { asked: asked[1] }),
       ...(timers && { timers }),
       ...(shows.includes("heartbeats") && { messages: findHeartbeats(session.fullEventLog, step) }),
       ...(step.write && { write: withOneTermEach(step.write) }),

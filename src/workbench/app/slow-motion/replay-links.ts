@@ -127,6 +127,7 @@ export function followReplayLinks(page: LinkedPage, savedQuery = ""): void {
     const replayed = state.slowMotion && state.session;
     updateAddress({
       sample: isSample(replayed, PARTITION_SAMPLE) ? SAMPLE_PARTITION : lecture,
+      ...(hasLeftLecture && { slide: undefined }),
       ...replayParameters(state),
       ...(isSample(replayed, ELECTION_SAMPLE) && { election: SAMPLE_ELECTION }),
     });
