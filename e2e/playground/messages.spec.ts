@@ -125,3 +125,19 @@ test("N marks the leader's indexes, and ? begins with this screen", async ({ pag
   await page.keyboard.press("?");
   await expect(page.locator("dialog h3").first()).toHaveText("In the playground");
 });
+
+test("Drop message says why a paused write's arrows can't be dropped yet", async ({
+  page,
+  plain,
+}) => {
+  await plain.visit("?rules#run=!2,('pace':'classroom'),!!0,'time-out-now',1**,5000000e");
+  await page.getByRole("button", { name: /^Write/ }).click();
+  await expect(page.locator(".unsent-messages")).toBeAttached();
+
+  // Earlier messages are dropped first.
+  await expect(async () => {
+    await page.locator("[data-move=drop]").click();
+    const said = await page.locator(".playground-said").innerText();
+    expect(said).toContain("node-1 saves to its disk before it sends");
+  }).toPass();
+});

@@ -73,11 +73,18 @@ export function hasCut({ groups, isolated, cuts = [] }: SimulationState): boolea
 
 export function makeMove(state: AppState, name: MoveName): void {
   const action = movesOf(state)?.[name].action;
-  const at = simulationOf(state)?.state.at;
+  const cluster = simulationOf(state)?.state;
   if (action !== undefined) {
     controlsOf(state.session)?.act(action);
-  } else if (at !== undefined) {
+  } else if (cluster !== undefined) {
     const [what, why] = text.impossible[name];
-    showRefusal({ at, kind: "action", uuid: "", text: what, why });
+    const cause = (name === "drop" ? whyUnsent(cluster) : undefined) ?? why;
+    showRefusal({ at: cluster.at, kind: "action", uuid: "", text: what, why: cause });
   }
+}
+
+/** A server sends only after its disk write, but the rules already draw its messages. */
+function whyUnsent({ nodes, unsent }: SimulationState): string | undefined {
+  const sender = nodes.find(({ uuid }) => uuid === unsent[0]?.from);
+  return sender && text.unsent(sender.name);
 }
