@@ -21,7 +21,8 @@ function misfits(page: Page): Promise<readonly string[]> {
     const scrolling = [...document.querySelectorAll("html, .projected .lesson-read")].filter(
       (box) => box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth,
     );
-    const parts = ":enabled .step-answer, legend, .lesson-onward, .ring-server, .log-row";
+    const parts =
+      ":enabled .step-answer, legend, .lesson-onward, .on-phone .show-answer, .ring-server, .log-row";
 
     const cut = [...document.querySelectorAll(parts)].filter((part) => {
       const { top, right, bottom } = part.getBoundingClientRect();
@@ -71,6 +72,14 @@ test("a small phone keeps a step's text below its question", async ({ page, serv
   await expect(text).toBeInViewport({ ratio: 0.9 });
   await page.locator(".show-answer").click();
   await expect(page.locator(":disabled > legend")).toBeInViewport({ ratio: 1 });
+});
+
+test("no phone cuts off “Show the answer”", async ({ page, server }) => {
+  await page.goto(`${server.page}#lesson=election/votes/question`);
+  for (const height of [664, 732, 844]) {
+    await page.setViewportSize({ width: 390, height });
+    await expect(page.locator(".lesson-go .show-answer")).toBeInViewport({ ratio: 1 });
+  }
 });
 
 test("a frame of 390x400 shows the picture, the text and the button", async ({ page, server }) => {

@@ -97,7 +97,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
         <StepPicture found={found} open={open} view={shownView} isProjected={projector.isOn} />
         {view === "both" && <Tabs isLogs={shownView === "logs"} onSwap={swap} />}
       </div>
-      <StepWords found={found} open={open} screen={screen} />
+      <StepWords isPhone={isPhone} found={found} open={open} screen={screen} />
     </section>
   );
 }

@@ -12,8 +12,13 @@ import { RichText } from "./RichText.tsx";
 import { KEY_POPOVER } from "./StepPicture.tsx";
 import type { OpenStep } from "./use-step.ts";
 
-export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: StepScreen }) {
-  const { found, open, screen } = props;
+export function StepWords(props: {
+  found: StepInLesson;
+  open: OpenStep;
+  screen: StepScreen;
+  isPhone: boolean;
+}) {
+  const { found, open, screen, isPhone } = props;
   const isProjected = screen === "projector";
   const { plan, planned } = found;
   const { isEmbedded } = readAddress();
@@ -64,7 +69,7 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: 
             onChoose={open.choose}
           />
         )}
-        {!isProjected && showAnswer}
+        {!isProjected && !isPhone && showAnswer}
         {isAnswered && isRetried && <p className="muted first-counts">{lessonText.firstCounts}</p>}
       </div>
       <footer className="lesson-go">
@@ -85,7 +90,12 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; screen: 
         <Button className="button lesson-key" popoverTarget={KEY_POPOVER}>
           {lessonText.key}
         </Button>
-        <TryButton found={found} open={open} isShort={!isEmbedded} />
+        {/* A phone's words scroll behind these buttons, which would cut that one off. */}
+        {isPhone && !isProjected && isUnchosen ? (
+          showAnswer
+        ) : (
+          <TryButton found={found} open={open} isShort={!isEmbedded} />
+        )}
         <Button
           className={`button lesson-onward${state === "playing" || isDisabled ? "" : " primary"}`}
           aria-busy={open.isOpening}
