@@ -1,4 +1,5 @@
 /** Undo in the playground and in exercises, by key and by button. */
+import type { Page } from "@playwright/test";
 import { lessonText } from "#classroom/app/lessons/lessons.text.ts";
 import { captionText } from "#classroom/app/captions.text.ts";
 import { RUN, moreButton } from "../support/classroom.ts";
@@ -85,4 +86,151 @@ test("after Open in playground, Undo leaves the lesson's own actions", async ({ 
   await page.keyboard.press("Control+z");
   await expect(page.locator(".playground-said")).toContainText("no action to undo");
   await expect(page).toHaveURL(opened);
+});
+
+test.describe("removed captions", () => {
+  const THREE =
+    "!2,('pace':'classroom'),!!0,'time-out-now',1**,5400000," +
+    "!!5000000,'First'*,!5200000,'Second','Who%3F',!'S1','S2'*,0,''*,!5400000,'Third'**e";
+
+  const said = (page: Page, text: string) => page.getByText(text, { exact: true });
+  const words = (page: Page) => page.getByRole("textbox", { name: /^Caption at/ });
+  const undo = (page: Page) => page.keyboard.press("Control+z");
+
+  async function goOnTo(page: Page, text: string): Promise<void> {
+    await page.keyboard.press("PageDown");
+    await expect(said(page, text)).toBeVisible();
+  }
+
+  async function remove(page: Page): Promise<void> {
+    await page.keyboard.press("m");
+    await page.getByRole("button", { name: captionText.remove }).click();
+    await expect(words(page)).toBeHidden();
+    await expect(page.getByRole("alert")).toHaveText(captionText.lost(1));
+  }
+
+  for (const [where, address] of [
+    ["a run", `#run=${THREE}`],
+    ["a lecture", `?lecture=run/1&run=${encodeURIComponent(THREE)}`],
+  ] as const) {
+    test(`come back in order in ${where}, after the editor and a reload`, async ({
+      page,
+      plain,
+    }) => {
+      await plain.visit(address);
+      await expect(said(page, "First")).toBeVisible();
+      await remove(page);
+      await goOnTo(page, "Second");
+      await remove(page);
+      await page.keyboard.press("m");
+      await expect(words(page)).toBeFocused();
+      await page.keyboard.press("Escape");
+      await expect(page).not.toHaveURL(/First|Second/);
+
+      await page.reload();
+      await expect(said(page, "Third")).toBeVisible();
+      await undo(page);
+      await expect(page.getByRole("group", { name: "Who?" })).toBeVisible();
+      await expect(page).not.toHaveURL(/First/);
+      await undo(page);
+      await expect(said(page, "First")).toBeVisible();
+      await expect(page).toHaveURL(/First.*Second.*Who.*Third/);
+      await expect(page.getByRole("alert")).toHaveCount(0);
+    });
+  }
+
+  test("share the order with actions, however fast Undo is pressed", async ({ page, plain }) => {
+    await plain.visit(`#run=${THREE}`);
+    await expect(said(page, "First")).toBeVisible();
+    const whole = page.url();
+    await remove(page);
+    await page.keyboard.press("x");
+    await expect(page.getByRole("alert")).toHaveText(captionText.lost(2));
+    await page.keyboard.press("c");
+    await expect(page).toHaveURL(/'crash'/);
+
+    await page.evaluate(() => {
+      for (let presses = 0; presses < 3; presses += 1) {
+        const key = { key: "z", ctrlKey: true, bubbles: true };
+        document.body.dispatchEvent(new KeyboardEvent("keydown", key));
+      }
+    });
+    await expect(page).toHaveURL(whole);
+    await expect(said(page, "First")).toBeVisible();
+  });
+
+  test("come back beside all that was typed since", async ({ page, plain }) => {
+    await plain.visit(`#run=${THREE}`);
+    await expect(said(page, "First")).toBeVisible();
+    await remove(page);
+    await page.keyboard.press("m");
+    await words(page).fill("Instead");
+    await page.getByLabel(captionText.title).fill("Week 3");
+    await page.keyboard.press("Enter");
+    await page.keyboard.press("x");
+    await expect(page.getByRole("alert")).toHaveText(captionText.lost(2));
+    await page.keyboard.press("m");
+    await words(page).fill("After");
+    await page.keyboard.press("Enter");
+    await expect(page).toHaveURL(/After/);
+
+    await undo(page);
+    await undo(page);
+    await expect(page).toHaveURL(/'First'.*'Instead'.*'After'.*'Second'.*'Third'.*'Week_3'/);
+    await expect(page).not.toHaveURL(/'isolate'/);
+    await expect(said(page, "First")).toBeVisible();
+    for (const text of ["Instead", "After", "Second"]) await goOnTo(page, text);
+  });
+
+  test("include one that was emptied, and an unfinished question", async ({ page, plain }) => {
+    const question = page.getByRole("textbox", { name: /^Question/ });
+    await plain.visit(`#run=${THREE}`);
+    await expect(said(page, "First")).toBeVisible();
+    await page.keyboard.press("m");
+    await words(page).fill("");
+    await words(page).pressSequentially("New");
+    for (const key of ["Backspace", "Backspace", "Backspace", "Enter"]) {
+      await words(page).press(key);
+    }
+    await expect(page.getByRole("alert")).toHaveText(captionText.lost(1));
+    await undo(page);
+    await expect(said(page, "New")).toBeVisible();
+    await expect(page.getByRole("alert")).toHaveCount(0);
+
+    await page.keyboard.press("m");
+    await question.fill("Why?");
+    await page.getByRole("button", { name: captionText.remove }).click();
+    await page.getByRole("button", { name: captionText.undo, exact: true }).click();
+    await page.getByRole("button", { name: captionText.finish }).click();
+    await expect(words(page)).toHaveValue("New");
+    await expect(question).toHaveValue("Why?");
+  });
+
+  test("come back with one Undo after an action in the timeline's past", async ({
+    page,
+    plain,
+  }) => {
+    await plain.visit(`#run=${THREE}`);
+    await expect(said(page, "First")).toBeVisible();
+    const whole = page.url();
+    await page.getByRole("slider").press("5");
+    await expect(page.getByText(/^This was at/)).toBeVisible();
+    await page.locator("[data-move=crash]").click();
+    await expect(page).toHaveURL(/'crash'/);
+    await page.getByRole("button", { name: captionText.undo, exact: true }).click();
+    await expect(page).toHaveURL(whole);
+  });
+
+  test("come back from the note of an earlier release", async ({ page, plain }) => {
+    await plain.visit(`#run=${THREE.replace(/,!5200000.*/, "*e")}`);
+    await expect(said(page, "First")).toBeVisible();
+    await page.evaluate((runText) => {
+      const lostCaptions = { count: 2, runText, at: 5_000, actionCount: 1 };
+      history.replaceState({ ...history.state, notes: { lostCaptions } }, "");
+    }, THREE);
+    await page.reload();
+    await expect(page.getByRole("alert")).toHaveText(captionText.lost(2));
+    await undo(page);
+    await expect(page).toHaveURL((url) => url.hash === `#run=${THREE}`);
+  });
 });

@@ -7,6 +7,7 @@ export {
   studentsLink,
 } from "./ClassroomShare.tsx";
 export {
+  UNFINISHED,
   firstUnfinished,
   keepUnfinished,
   unfinishedAt,

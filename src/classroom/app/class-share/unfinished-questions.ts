@@ -18,18 +18,18 @@ import {
 } from "#classroom/core/simulation/index.ts";
 import { isStudentsView, simulationOf } from "../simulation-view.ts";
 
+export const UNFINISHED = v.object({
+  question: v.string(),
+  choices: v.pipe(v.array(v.string()), v.length(CAPTION_LIMITS.answers), v.readonly()),
+  answer: v.number(),
+  because: v.string(),
+});
+
 const ENTRY = v.object({
   at: v.number(),
   moment: v.string(),
   /** Missing once the question is finished or removed. */
-  question: v.optional(
-    v.object({
-      question: v.string(),
-      choices: v.pipe(v.array(v.string()), v.length(CAPTION_LIMITS.answers), v.readonly()),
-      answer: v.number(),
-      because: v.string(),
-    }),
-  ),
+  question: v.optional(UNFINISHED),
 });
 
 type Entry = v.InferOutput<typeof ENTRY>;
@@ -50,11 +50,15 @@ function momentOf(runText: string | undefined, at: Microseconds): string {
 }
 
 /** Keeps an unfinished question. Without one, it forgets the one at that moment. */
-export function keepUnfinished(state: AppState, at: Microseconds, question?: Question): void {
+export function keepUnfinished(
+  runText: string | undefined,
+  at: Microseconds,
+  question?: Question,
+): void {
   const isFinished = question === undefined;
-  if (isFinished && unfinishedAt(state, at) === undefined) return;
+  if (isFinished && unfinishedAt(runText, at) === undefined) return;
 
-  const moment = momentOf(state.simulation?.runText, at);
+  const moment = momentOf(runText, at);
   const put = (all: readonly Entry[], ...added: Entry[]): Entry[] => {
     const others = all.filter((each) => each.at !== at || each.moment !== moment);
     return [...others, ...added].slice(-CAPTION_LIMITS.captions);
@@ -65,8 +69,8 @@ export function keepUnfinished(state: AppState, at: Microseconds, question?: Que
   ofAllTabs.update((all) => (isFinished ? put(all) : put(all, entry)));
 }
 
-export function unfinishedAt(state: AppState, at: Microseconds): Question {
-  const moment = momentOf(state.simulation?.runText, at);
+export function unfinishedAt(runText: string | undefined, at: Microseconds): Question {
+  const moment = momentOf(runText, at);
   const all = [...ofThisTab.read(), ...ofAllTabs.read()];
   return all.find((each) => each.at === at && each.moment === moment)?.question;
 }

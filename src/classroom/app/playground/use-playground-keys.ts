@@ -12,6 +12,7 @@ import { runTimeKey } from "#workbench/app/timeline/transport/time-keys.ts";
 import type { ProjectorView } from "../lessons/index.ts";
 import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";
+import { captionLossesOf } from "./captions/caption-loss.ts";
 import { makeMove } from "./moves.ts";
 import { undo } from "./undo.ts";
 import { closeSide, playground, toggleProgress, toggleSide } from "./playground-state.ts";
@@ -38,6 +39,11 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     if (key !== "Escape" && target.matches(TEXT_FIELDS)) return false;
     return !([" ", "Enter"].includes(key) && target.matches(PRESSED));
   };
+
+  // A question that Undo has brought back must not block the next Undo.
+  const isAllowed = (name: string): boolean =>
+    !projector.isBlank &&
+    (canAct || (name === "undo" && captionLossesOf(store).getState().length > 0));
 
   useKeys(PLAYGROUND_KEYS, isInScope, (name, event, target) => {
     const { selected } = store.getState();
@@ -68,7 +74,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
       } else {
         return false;
       }
-    } else if (!canAct || projector.isBlank || state === undefined) {
+    } else if (!isAllowed(name) || state === undefined) {
       return false;
     } else if (name === "undo") {
       undo(store);

@@ -165,6 +165,7 @@ function forkOnAction(
     seek: leaving((at) => present.seek(at)),
     restart: leaving((setup) => present.restart(setup)),
     openRun: leaving((text, from) => present.openRun(text, from)),
+    restoreRun: leaving((run, at) => present.restoreRun(run, at)),
     openSavedRun: leaving((id) => present.openSavedRun(id)),
     playFor: (length) => playFor(length, present, session()),
   };

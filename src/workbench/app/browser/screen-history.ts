@@ -14,10 +14,8 @@ type NoteName =
   | "closedBeside"
   /** The caption in view, whether its answer is checked, and the chosen answers. */
   | "caption"
-  /** The run as it was before captions were removed from it. */
+  /** The captions that were removed, each with its run as it was before. */
   | "lostCaptions"
-  /** The headline of the recorded lecture's slide in view, if no link names that slide. */
-  | "slide"
   /** The token in a frame's `src`. */
   | "token";
 

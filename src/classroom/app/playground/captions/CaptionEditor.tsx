@@ -14,6 +14,7 @@ import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
 import { closeSide } from "../playground-state.ts";
 import { type Draft, draftOf, questionOf, withDraft } from "./caption-draft.ts";
+import { keepRemoved, watchEmptying } from "./caption-loss.ts";
 import { lessonTitleOf, useCaptionState, markAnswered } from "./caption-state.ts";
 import { stepText } from "./caption-stops.ts";
 import { captionText as text } from "../../captions.text.ts";
@@ -27,12 +28,14 @@ export function CaptionEditor() {
 function CaptionForm({ at }: { at: Microseconds }) {
   const { store } = usePage();
   const script = () => simulationOf(store.getState())?.script;
+  const runText = useAppStore(({ simulation }) => simulation?.runText);
+  const [opened] = useState(() => script()?.captions.find((caption) => caption.at === at));
   const [draft, setDraft] = useState((): Draft => ({
-    ...draftOf(script()?.captions.find((caption) => caption.at === at)),
-    ...unfinishedAt(store.getState(), at),
+    ...draftOf(opened),
+    ...unfinishedAt(runText, at),
   }));
   const [refusal, setRefusal] = useState<string | undefined>(undefined);
-  const runText = useAppStore(({ simulation }) => simulation?.runText);
+  const [followEdit] = useState(() => watchEmptying(store, opened));
 
   const change = (changes: Partial<Draft>): void => {
     const changed = { ...draft, ...changes };
@@ -41,7 +44,8 @@ function CaptionForm({ at }: { at: Microseconds }) {
     setRefusal(undefined);
     setDraft(changed);
     const { text: _, ...question } = changed;
-    keepUnfinished(store.getState(), at, questionOf(changed).ok ? undefined : question);
+    keepUnfinished(runText, at, questionOf(changed).ok ? undefined : question);
+    followEdit(captions.find((caption) => caption.at === at));
     controlsOf(store.getState().session)?.setCaptions(captions);
   };
 
@@ -139,7 +143,8 @@ function remove(store: AppStore, at: Microseconds): void {
     closeSide();
   });
 
-  keepUnfinished(store.getState(), at);
+  keepRemoved(store, at);
+  keepUnfinished(store.getState().simulation?.runText, at);
   controlsOf(store.getState().session)?.setCaptions(withDraft(all(), at, draftOf()));
   store.getState().removeMarker(instantOf(at));
 }

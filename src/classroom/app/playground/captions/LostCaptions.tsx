@@ -5,16 +5,18 @@ import { usePage } from "#workbench/app/ui/page/index.ts";
 import { OneTimeButton } from "#workbench/app/timeline/transport/Forks.tsx";
 import { LeftLessonOffer } from "./LeftLessons.tsx";
 import { UnfinishedQuestion } from "./UnfinishedQuestion.tsx";
-import { captionLossOf, dismissLoss } from "./caption-loss.ts";
+import { captionLossesOf, dismissLoss } from "./caption-loss.ts";
+import { usePlayground } from "../playground-state.ts";
 import { undo } from "../undo.ts";
 import { captionText as text } from "../../captions.text.ts";
 import "./lost-captions.css";
 
 export function LostCaptions() {
   const { store } = usePage();
-  const loss = useStore(captionLossOf(store));
+  const loss = useStore(captionLossesOf(store)).at(-1);
+  const isEditing = usePlayground(({ side }) => side === "caption");
   // The line has room for only one notice.
-  if (loss === undefined || loss.isDismissed === true) {
+  if (loss === undefined || loss.isDismissed === true || isEditing) {
     return <UnfinishedQuestion otherwise={<LeftLessonOffer />} />;
   }
 
