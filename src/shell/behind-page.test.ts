@@ -246,14 +246,29 @@ describe("a page that stalls for too short a time to make a gap", () => {
     return watched;
   }
 
-  it("gives a length in whole seconds, and says about, also in its recording", () => {
-    const { told, recording } = elect(1_200);
-    expect(told()[0]!.title).toBe("No leader for about 4 s");
-    expect(replayedCards(recording())[0]).toMatch(/^No leader for about 4 s: /);
+  it("gives the length as a bound, also in its recording", () => {
+    const { told, recording, delays } = elect(1_200);
+    expect(told()[0]!.title).toBe("No leader for 4.2 s or less");
+    expect(delays()[0]).toMatch(/^busy 1\d{3}$/);
+    expect(replayedCards(recording())[0]).toMatch(/^No leader for 4.2 s or less: /);
+    expect(verdictAt(recording())!.report.spanAt(1)).toMatch(/^24\.2\d* s or earlier to/);
+  });
+
+  it("counts only the time before the stall in its figures, and exports no gap", () => {
+    const { rows, figures } = elect(1_200).exported();
+    expect(rows.filter((row) => /^(?:leaderless|gap)/.test(row))).toEqual([
+      "leaderless,20000,24200,",
+    ]);
+    expect(figures.leaderless).toEqual({ total: 3_000, longest: 3_000, times: 1 });
+  });
+
+  it("gives a bound too if the stall is just short of a gap", () => {
+    expect(elect(4_950).told()[0]!.title).toBe("No leader for 8.0 s or less");
   });
 
   it("is exact if it didn't stall then, or if timestamps date the messages", () => {
     expect(elect(0).told()[0]!.title).toBe("No leader for 3.0 s");
-    expect(elect(1_200, true).told()[0]!.title).not.toContain("about");
+    expect(elect(300).told()[0]!.title).toBe("No leader for 3.3 s");
+    expect(elect(1_200, true).told()[0]!.title).toBe("No leader for 4.2 s");
   });
 });

@@ -83,7 +83,10 @@ export interface ClusterNode extends NodeFields {
   readonly view?: View | undefined;
   /** Set if only another member has reported the end of its leadership. It led until `since`. */
   readonly hearsay?: { readonly kind: Hearsay; readonly since: Instant } | undefined;
-  /** Only a list speaks of this former leader: it has sent nothing since its demotion, or ever. */
+  /**
+   * Only a list speaks of this former leader: it has sent nothing since its demotion, or ever. If
+   * it is still a leader, it has not called since a win that was read after a stall.
+   */
   readonly isUnheard?: true | undefined;
   readonly absence?: MemberAbsence | undefined;
   /** Its number in order of appearance: decides where it is first drawn, and never changes. */

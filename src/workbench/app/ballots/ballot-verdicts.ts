@@ -44,6 +44,7 @@ export function judgeLeadership(
     !beganUnseen &&
     !endedUnseen &&
     !cutOff &&
+    ![begin, end].some((at) => context.session.busyTimes?.includes(at)) &&
     end - (outage?.begin ?? end) <= LATE_REPORT_MS;
   const span = isTimed ? formatWholeSeconds(duration(end - begin)) : "";
   const until = describeEnd(won, outage?.lost, rounds, context);

@@ -30,7 +30,7 @@ import {
   requestReplayOf,
   sessionElections,
 } from "../slow-motion/index.ts";
-import type { Session } from "../store/index.ts";
+import { type Session, readUntil } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 
 /** `at` is when the outcome showed, or a request was received. */
@@ -162,7 +162,7 @@ export class StopFinder {
 
       const write = findWrite(session, run, done + 1);
       const at = instant((write?.appended?.at ?? Infinity) + LATE_COMMIT_MS);
-      if (write === undefined || at > now) return [];
+      if (write === undefined || at > readUntil(session, now)) return [];
       this.#waited.set(write.term, write.index);
 
       // An election that came meanwhile has been a stop, and the write's would go back before it.

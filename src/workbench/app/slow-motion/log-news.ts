@@ -120,7 +120,8 @@ function findLateCommit(session: Session, now: Instant): LogNews | undefined {
   if (storedAt === undefined || majority === undefined) return undefined;
 
   // If a majority had the write early, its leader may have committed it just before it died.
-  const waitedMs = Math.min(majority.at, late.at) - storedAt;
+  const readAt = instant(Math.min(majority.at, late.at));
+  const waitedMs = (session.busyTimes?.earliest(readAt) ?? readAt) - storedAt;
   if (waitedMs < LATE_COMMIT_MS) return undefined;
 
   // In a slow cluster every write waits. Only one that outlived its leader, or an outage, was at risk.

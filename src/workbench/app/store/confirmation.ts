@@ -1,6 +1,7 @@
 /** Decides whether recent messages still confirm the state in view, and when they last did. */
-import { type Instant, since } from "#viewer/core/base/index.ts";
+import { type Instant, instant, since } from "#viewer/core/base/index.ts";
 import { mayBeIdle, sourceFreshness } from "#workbench/core/stream/failure-detector/index.ts";
+import { CATCH_UP_MS } from "#workbench/core/stream/stream-state/index.ts";
 import { isFromLogs, type Cluster } from "#viewer/core/cluster/index.ts";
 import { isPictureStale } from "./connection-phase.ts";
 import type { AppState } from "./app-store.ts";
@@ -22,6 +23,27 @@ export function confirmedTime(session: Session, now = session.liveTime()): Insta
   const age = since(arrivedAt, now);
   const isFresh = sourceFreshness(age, pace.usualInterval, journal.streamState.cluster) === "live";
   return isFresh && !isBehindAt(session, now) ? (sleepBefore(session, now) ?? now) : arrivedAt;
+}
+
+/**
+ * The instant up to which the page has surely read all that came. That is `now`, unless it has just
+ * stalled or read a late frame: the message that ends a wait may then be still in the socket.
+ */
+export function readUntil(session: Session, now: Instant): Instant {
+  const earliest = session.busyTimes?.earliest(now) ?? now;
+  const { lastMessageAt: last = now } = session.journal.streamState;
+  const lostSince = (from: Instant): number =>
+    now - from - (session.waited?.(from, now) ?? now - from);
+  const isReading =
+    session.name.type === "live" && last < now && lostSince(instant(now - CATCH_UP_MS)) > 1;
+  return isReading ? instant(Math.min(earliest, now - lostSince(last))) : earliest;
+}
+
+/** The instant up to which a clock may count. With `ts`, a late frame corrects it by itself. */
+export function timedUntil(session: Session | undefined, now: Instant): Instant {
+  return session && session.journal.streamState.replies.now.ts === undefined
+    ? readUntil(session, now)
+    : now;
 }
 
 /** What a page reads while it is behind is older than it seems, so it confirms nothing. */

@@ -375,7 +375,7 @@ export class Inbox implements Sink {
   /** Adds a node's change to the event log as a sentence, and announces who leads or is away. */
   #addChange(change: ClusterChange): void {
     this.journal.logTape.onChange(change, this.#ts, this.#streamState.known.origin);
-    const sentence = this.#narrator.describe(change);
+    const sentence = this.#narrator.describe(change, this.busyTimes.includes(change.at));
     if (this.#isRestoring || !isNews(change)) return;
 
     const note = { type: "change", change, ts: this.#ts, sentence: sentence?.text ?? "" } as const;

@@ -1,6 +1,13 @@
 export type { OpenedFile, PlaygroundStart } from "./actions.ts";
 export type { Connection, ConnectionState } from "./connection-view.ts";
-export { confirmedTime, idleSince, lastConfirmation, outdatedAt } from "./confirmation.ts";
+export {
+  confirmedTime,
+  idleSince,
+  lastConfirmation,
+  outdatedAt,
+  readUntil,
+  timedUntil,
+} from "./confirmation.ts";
 export {
   allProblems,
   ongoingDoubt,

@@ -11,8 +11,8 @@ import type { BrowserEnvironment, SourceStatus } from "#viewer/app/socket/index.
 import type { SourceClock } from "./source-clock.ts";
 
 /**
- * A shorter delay is the ordinary slowness of a busy machine. It is no gap, but durations within
- * it are approximate if frames are dated by their arrival.
+ * A shorter delay is the ordinary slowness of a busy machine. It is no gap, but the times of
+ * frames that are dated by their arrival are then only bounds.
  */
 const BEHIND_MS = 5_000;
 /** Adding up the stalls is too slow for every frame. */
@@ -71,8 +71,8 @@ export class LateFrames {
       this.#wokeAt = frame.at;
     } else if (goesByArrival && isReviewDue && this.#lag === undefined) {
       const since = clock.stalledSince(at, CATCH_UP_MS);
-      const isBrief = since < frame.at && at - since < BEHIND_MS;
-      if (isBrief) this.#onDelay({ kind: "busy", since, at: frame.at });
+      const followsGap = this.#wokeAt !== undefined && at - since >= BEHIND_MS;
+      if (since < frame.at && !followsGap) this.#onDelay({ kind: "busy", since, at: frame.at });
     }
 
     if (isReviewDue) this.#prolongCatchingUp(frame.at);

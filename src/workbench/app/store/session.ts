@@ -99,7 +99,7 @@ export interface Session extends SourceExtras {
   isPaused?(): boolean;
   /** How long a live page has waited for messages since `from`, without its own delays. */
   waited?(from: Instant, now: Instant): Duration;
-  /** When a page was too busy to date frames exactly. */
+  /** When the page read frames that had waited in a short stall. */
   readonly busyTimes?: BusyTimes;
   /** Since when a live page has read more slowly than frames come, if no `ts` dates them. */
   behindSince?(): Instant | undefined;

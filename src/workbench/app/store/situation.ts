@@ -5,7 +5,7 @@
  * last message, so an outage doesn't grow while we can't see it. Doubts and partitions are added
  * only while messages confirm the state.
  */
-import type { Instant } from "#viewer/core/base/index.ts";
+import { type Instant, duration } from "#viewer/core/base/index.ts";
 import { outageClockAt } from "#workbench/core/history/explain/index.ts";
 import { silenceLimits } from "#workbench/core/stream/failure-detector/index.ts";
 import {
@@ -17,7 +17,7 @@ import {
 import { type Cluster, lastKnownCluster } from "#viewer/core/cluster/index.ts";
 import type { ReportedProblem } from "#viewer/core/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
-import { confirmedTime, lastConfirmation } from "./confirmation.ts";
+import { confirmedTime, lastConfirmation, timedUntil } from "./confirmation.ts";
 import { isPictureStale } from "./connection-phase.ts";
 import { lastingProblems, newestProblems } from "./healed-cut.ts";
 import { instantFormat } from "./instant-format.ts";
@@ -31,7 +31,8 @@ export function situationInView(state: AppState, now: Instant): Situation {
   const { session, usualInterval } = state;
   const ongoing = lastingProblems(state, now);
   const cluster = withGroupsStatus(state, ongoing, now);
-  const grace = silenceLimits(usualInterval).quiet;
+  // The outage may have ended in a stall, so that time doesn't make it worse.
+  const grace = duration(silenceLimits(usualInterval).quiet + now - timedUntil(session, now));
 
   const lastConfirmedAt = lastConfirmation(state, now);
   const readClock = createClockReader(session, lastConfirmedAt ?? now);

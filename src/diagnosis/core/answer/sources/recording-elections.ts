@@ -57,10 +57,17 @@ export function leadershipsIn({ history, explanations }: RecordingHistory): read
     explanations.list.flatMap(({ firstSeen, at }) => (firstSeen ? Math.round(at) : [])),
   );
 
+  const { busyTimes } = history.intake;
   const leaderships = joinedLeaderships(history.read().leaderships.list)
-    .map((each): Leadership =>
-      heardOf.has(Math.round(each.begin)) ? { ...each, beganUnseen: true } : each,
-    )
+    .map((each): Leadership => ({
+      ...each,
+      ...((heardOf.has(Math.round(each.begin)) || busyTimes.includes(each.begin)) && {
+        beganUnseen: true,
+      }),
+      ...(each.end !== undefined &&
+        !each.cutOff &&
+        busyTimes.includes(each.end) && { endedUnseen: true }),
+    }))
     .toSorted((a, b) => a.begin - b.begin);
 
   const isOwnWord = originTraits(history.streamState.cluster.origin).hasMemberReports;

@@ -25,6 +25,7 @@ import {
   type AppStore,
   testFaultAt,
   newestSituation,
+  readUntil,
 } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
 import { mayBeCausedByTest } from "../../ui/session-history.ts";
@@ -168,6 +169,7 @@ export class AlarmMonitor {
 
     return {
       now,
+      readUntil: readUntil(session, now),
       incidents: isDemo(session) ? incidents.filter((each) => !isStaged(each)) : incidents,
       connection,
       lastMessageAt: lastMessageAt ?? lastFrameAt,

@@ -39,6 +39,7 @@ import {
   type Session,
   confirmedTime,
   testFaultAt,
+  timedUntil,
   sessionHistory,
   sharedHistory,
 } from "../../store/index.ts";
@@ -204,9 +205,11 @@ export function cardSteps(
 }
 
 function contextOf(session: Session, nameOf: NameOfUuid): GroupContext {
+  const knownAt = lastKnownTime(session);
+  const now = timedUntil(session, knownAt);
   return {
-    now: lastKnownTime(session),
-    isSilent: isSessionSilent(session),
+    now,
+    isSilent: now < knownAt || isSessionSilent(session),
     nameOf,
     lossesOf: sharedHistory(session).losses.count,
   };

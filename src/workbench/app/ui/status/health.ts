@@ -6,7 +6,7 @@ import {
   type Situation,
 } from "#workbench/core/stream/analysis/index.ts";
 import { statusLineText } from "./status-line.text.ts";
-import { lastConfirmation, type AppState, situationInView } from "../../store/index.ts";
+import { lastConfirmation, timedUntil, type AppState, situationInView } from "../../store/index.ts";
 
 export interface DescribedHealth extends Health {
   readonly situation: Situation;
@@ -41,9 +41,10 @@ export function describeHealth(
   write: (span: Duration) => string = formatDuration,
 ): DescribedHealth {
   const situation = situationInView(state, now);
-  // A page that is behind would measure its own delay.
+  // A page that is behind, or has just stalled, would measure its own delay.
   const isBehind = (state.session?.behindSince?.() ?? Infinity) < now;
-  const health = { ...describeSituation(situation, isBehind ? () => "" : write), situation };
+  const isTimed = !isBehind && timedUntil(state.session, now) === now;
+  const health = { ...describeSituation(situation, isTimed ? write : () => ""), situation };
   if (lastConfirmation(state, now) === undefined) return { ...health, isLastKnown: false, age: "" };
 
   const age = isBehind ? "" : formatDuration(since(situation.at, now));

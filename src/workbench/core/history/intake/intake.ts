@@ -130,7 +130,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   /** The caller was late in reading, so the frames that follow are older than their times. */
   noteDelay({ kind, since, at }: Delay): void {
     if (kind === "stall") return this.#noteStall(since, at);
-    if (kind === "busy") return this.busyTimes.add(since, at);
+    if (kind === "busy") return this.busyTimes.add(since, at, this.streamState.lastMessageAt);
     this.behindSince = kind === "behind" ? since : undefined;
     this.findings.setBehind(kind === "behind", at);
     this.#listener.onLag?.(since, at, kind === "caught-up");
@@ -201,7 +201,9 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
    */
   #apply(message: Message, at: Instant, receipt: Receipt): void {
     const { streamState } = this;
-    const messages = this.#options.isLiteral ? [message] : streamState.interpret(message, at);
+    const messages = this.#options.isLiteral
+      ? [message]
+      : streamState.interpret(message, at, this.busyTimes.earliest(at));
 
     for (const each of messages) {
       // Nearly all of a stream is events between known nodes. These are only counted.

@@ -56,6 +56,7 @@ export class MessageHistory {
     this.streamState = this.intake.streamState;
     this.feed = new HistoryFeed(onIncident);
     this.builder = this.feed.builder;
+    this.builder.silences.busyTimes = this.intake.busyTimes;
     this.#afterMessage = options.afterMessage;
     this.streamState.setStatus({ type: "open", at: START });
   }

@@ -1,4 +1,7 @@
-/** The doubt about leaders that a new connection finds listed together. One of them may be dead. */
+/**
+ * The doubt about leaders that are listed together, as a new connection finds them or a stall has
+ * left them. One of them may be dead.
+ */
 import { type Instant, START, groupDigits, listOf } from "#viewer/core/base/index.ts";
 import {
   type Cluster,
@@ -23,12 +26,14 @@ export function doubtOfRivals(
   { origin, nodes }: Cluster,
   { from = START, until }: WatchedTime,
 ): MissingEvidence | undefined {
-  if (claimants.length < 2 || !listsLate(origin) || claimants.every(({ raft }) => raft?.term)) {
-    return undefined;
-  }
+  if (claimants.length < 2) return undefined;
 
   const names = claimants.length > 3 ? "several members" : listOf(claimants.map(nameOf));
   const listed = `${names} are listed as leaders`;
+  const doubt = { clause: `${listed}, and calls have yet to show who leads` };
+  if (claimants.some(({ isUnheard }) => isUnheard)) return doubt;
+
+  if (!listsLate(origin) || claimants.every(({ raft }) => raft?.term)) return undefined;
   if (nodes.size > JUDGED_NODES_LIMIT) return { clause: `${listed}, and ${TOO_MANY_MEMBERS}` };
   if (until - from >= FIRST_CALLS_MS) return undefined;
 
@@ -36,6 +41,5 @@ export function doubtOfRivals(
   const hasWin = news.some(
     ({ changedAt, isFirstSight }) => changedAt !== undefined && !isFirstSight,
   );
-  if (news.length === 0 || hasWin) return undefined;
-  return { clause: `${listed}, and calls have yet to show who leads` };
+  return news.length === 0 || hasWin ? undefined : doubt;
 }

@@ -29,6 +29,8 @@ export interface Evidence {
   readonly cluster: KnownNodes;
   readonly contacts: Pick<ContactTable, "of" | "callers" | "completeSince">;
   readonly at: Instant;
+  /** A silence is proved only until then: the newest message may have waited for the reader since. */
+  readonly earliest: Instant;
   readonly challenger?: Challenger | undefined;
   /** Whether the member replies to the leader's calls, under whatever name. */
   readonly answers: (member: string, leader: string) => boolean;

@@ -59,9 +59,11 @@ export function stateOfCalls(calls: Calls, at: Instant): "on time" | "stopped" |
 }
 
 /** Whether the silence may be just the end of some writes, or a late heartbeat, before a handover. */
-export function mayOnlyRest({ uuid }: ClusterNode, { contacts, at }: Evidence): boolean {
+export function mayOnlyRest({ uuid }: ClusterNode, { contacts, earliest }: Evidence): boolean {
   const calls = contacts.of(uuid)?.calls;
-  return calls?.hasHeartbeats !== true || at - calls.until < silenceLimit(calls.expectedIntervalMs);
+  return (
+    calls?.hasHeartbeats !== true || earliest - calls.until < silenceLimit(calls.expectedIntervalMs)
+  );
 }
 
 /** Whether a leader's calls show a silence that lasts, or that it has just ended as it woke up. */

@@ -24,10 +24,10 @@ export function judgeAtWin(
   own: Contact,
   evidence: Evidence,
 ): Verdict | undefined {
-  const { at } = evidence;
+  const { at, earliest } = evidence;
   const { aliveAt = at, calls } = own;
   if (calls === undefined || aliveAt - calls.until > calls.expectedIntervalMs) return undefined;
-  if (stateOfCalls(calls, at) !== "stopped") return undefined;
+  if (stateOfCalls(calls, earliest) !== "stopped") return undefined;
   return { kind: "silent", since: findLastCall(node, evidence) === undefined ? at : aliveAt };
 }
 

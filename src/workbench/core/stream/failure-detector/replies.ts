@@ -35,15 +35,19 @@ import { SteadyClock } from "./steady-clock.ts";
 export interface MessageTime {
   readonly at: Instant;
   readonly ts: number | undefined;
+  /** It may have come this early, and waited for a reader that stalled. */
+  readonly earliest?: Instant;
 }
 
 /**
  * The time between two messages, by our clock or the source's, whichever shows less. Ours alone
- * would mislead if this process is slow, or a recording is played slowly.
+ * would mislead if this process is slow, or a recording is played slowly. The time for which the
+ * later message may have waited doesn't count.
  */
 export function elapsed(from: MessageTime, to: MessageTime): number {
   const bySource = (to.ts ?? Infinity) - (from.ts ?? -Infinity);
-  return Math.min(to.at - from.at, bySource);
+  const unstalled = Math.max(0, (to.earliest ?? to.at) - from.at);
+  return Math.min(to.at - from.at, unstalled, bySource);
 }
 
 /** What a member and a leader have exchanged in one term. */
@@ -132,8 +136,8 @@ export class Replies {
    * Returns the messages to apply: first the changes of role inferred from replies, and then the
    * message itself, perhaps amended.
    */
-  interpret(message: Message, at: Instant, cluster: KnownNodes): readonly Message[] {
-    this.now = { at, ts: this.#clock.read(message.ts, at) };
+  interpret(message: Message, at: Instant, cluster: KnownNodes, earliest = at): readonly Message[] {
+    this.now = { at, ts: this.#clock.read(message.ts, at), earliest };
     const origin = (message.type === "state" && message.origin) || cluster.origin;
     if (origin !== this.#origin) {
       this.#origin = origin;

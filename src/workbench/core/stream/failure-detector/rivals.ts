@@ -34,7 +34,7 @@ export function hasKeptCalling({ own, rival: { calls } }: Pair, after = -Infinit
 
   const minMs = own.calls?.areRegular ? LEADER_SILENCE.minMs : RIVALRY.minMs;
   const limitMs = Math.max(minMs, RIVALRY.intervals * intervalMs);
-  return calls.until - Math.max(calls.from, after) >= limitMs;
+  return calls.earliest - Math.max(calls.from, after) >= limitMs;
 }
 
 export function hasRivalMajority(

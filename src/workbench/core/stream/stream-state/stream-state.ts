@@ -212,9 +212,10 @@ export class StreamState<Status extends ConnectionStatus = ConnectionStatus> {
 
   /**
    * Returns the messages to apply for one that has just arrived: first the changes inferred from
-   * it, and then the message itself, perhaps amended.
+   * it, and then the message itself, perhaps amended. If the reader has stalled, the message came
+   * at some time from `earliest` on.
    */
-  interpret(sent: Message, at: Instant): readonly InterpretedMessage[] {
+  interpret(sent: Message, at: Instant, earliest = at): readonly InterpretedMessage[] {
     const { known } = this;
 
     // This comes first: it feeds `failureDetector`, and decides whether the stream is a local view.
@@ -226,12 +227,12 @@ export class StreamState<Status extends ConnectionStatus = ConnectionStatus> {
     const hasCallsName = named.type === "event" && isLeaderKind(named.details);
     const isCall = hasCallsName || (isEvent && this.failureDetector.isCall(sent));
 
-    const withReplies = this.#replies.interpret(named, at, known);
+    const withReplies = this.#replies.interpret(named, at, known, earliest);
     this.#contacts.read(named, isCall, this.#replies.now, known);
 
     // In local views replies are still noted, but no role is inferred from them.
     const sight = this.#sight;
-    const reading = { at, cluster: known, sight, isCall };
+    const reading = { at, earliest, cluster: known, sight, isCall };
     const judged = this.#withVerdicts(sight === "cluster" ? withReplies : [named], reading);
 
     const follower = isEvent ? findAnsweringPeer(sent, known, this.failureDetector) : undefined;

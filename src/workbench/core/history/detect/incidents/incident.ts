@@ -23,8 +23,8 @@ export interface IncidentBase {
   readonly heardAfter?: Duration;
   /** Messages did come in that silence, or in this gap, but the page was behind in reading them. */
   readonly wasBehind?: true;
-  /** The page was busy as it began or ended, so it read those messages a little late. */
-  readonly isApproximate?: true;
+  /** The page stalled from then on, and read of the end only afterwards. */
+  readonly earliestEnd?: Instant;
   /** The source's own explanations, such as reasons from logs, timed on the same clock. */
   readonly explanations?: readonly Explanation[];
 }

@@ -335,6 +335,7 @@ export class Leaderships {
   #noteDemotion({ at, before, after }: ClusterChange): void {
     if (!before || !after || after.isInactive || isSilentLeader(after)) return;
     if (!(before.isUnheard ?? after.isUnheard)) return;
+    if (before.role === "leader" && after.role === "leader") return;
     if (silentSince(before) !== undefined && !after.isUnheard) {
       this.#heard = { uuid: after.uuid, at };
     }

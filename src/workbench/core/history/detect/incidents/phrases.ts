@@ -2,7 +2,6 @@
 import {
   type Duration,
   type Instant,
-  duration,
   listOf,
   formatDuration,
   formatWholeSeconds,
@@ -12,29 +11,21 @@ import type { IncidentBase, MessageLosses, RankedStep, SentenceContext } from ".
 export const CAUSE_UNKNOWN = "The cause is unknown.";
 
 /** How the true length of something relates to the time for which it was seen. */
-export type Bound = "exact" | "about" | "or longer" | "or less" | "none";
+export type Bound = "exact" | "or longer" | "or less" | "none";
 
 export function boundOf(
-  spells: readonly Pick<
-    IncidentBase,
-    "beganUnseen" | "cutOff" | "endedUnseen" | "heardAfter" | "isApproximate"
-  >[],
+  spells: readonly Pick<IncidentBase, "beganUnseen" | "cutOff" | "endedUnseen" | "heardAfter">[],
 ): Bound {
   const mayBeLonger = spells.some(
     ({ beganUnseen, cutOff, heardAfter }) => beganUnseen ?? cutOff ?? heardAfter !== undefined,
   );
   if (spells.some(({ endedUnseen }) => endedUnseen)) return mayBeLonger ? "none" : "or less";
-  if (mayBeLonger) return "or longer";
-  return spells.some(({ isApproximate }) => isApproximate) ? "about" : "exact";
+  return mayBeLonger ? "or longer" : "exact";
 }
 
 /** Writes a length, such as “3.7 s or longer”. It is empty if the bound says nothing. */
 export function lengthText(lasted: Duration, bound: Bound): string {
   if (bound === "none" || (bound !== "exact" && roundsToZero(lasted))) return "";
-  if (bound === "about") {
-    const seconds = formatWholeSeconds(duration(lasted + 500));
-    return `about ${lasted < 1_000 ? formatDuration(lasted) : seconds}`;
-  }
   return `${formatDuration(lasted)}${bound === "exact" ? "" : ` ${bound}`}`;
 }
 

@@ -70,18 +70,25 @@ export class Silences {
     return silence && since(silence.begin, silence.end);
   }
 
+  /** If what was read at this instant may have waited in a short stall, returns that time. */
+  #stallBefore(at: Instant): Silence | undefined {
+    const begin = this.busyTimes?.earliest(at) ?? at;
+    return begin < at ? { begin, end: at, isLag: true } : undefined;
+  }
+
   /** Turns the times of an incident into bounds, if they are only when we heard of it. */
   withBounds<Own extends Incident>(incident: Own): Own {
     const { type, begin, end, cutOff } = incident;
     if (type === "gap") return incident;
-    const cause = this.#findCause(begin);
+    const cause = this.#findCause(begin) ?? this.#stallBefore(begin);
+    const stall = end === undefined || cutOff ? undefined : this.#stallBefore(end);
     const isEndLate =
       end === undefined ? this.isBehind : cutOff !== true && this.before(end) !== undefined;
-    const bounded = isEndLate ? { ...incident, endedUnseen: true } : incident;
-    if (cause === undefined) {
-      const isApproximate = [begin, end ?? begin].some((at) => this.busyTimes?.includes(at));
-      return isApproximate ? { ...bounded, isApproximate } : bounded;
-    }
+    const bounded =
+      isEndLate || stall
+        ? { ...incident, endedUnseen: true, ...(stall && { earliestEnd: stall.begin }) }
+        : incident;
+    if (cause === undefined) return bounded;
 
     const heardAfter = since(cause.begin, cause.end);
     return { ...bounded, heardAfter, ...(cause.isLag && { wasBehind: true }) };

@@ -11,6 +11,8 @@ import type { Alarm } from "./alarm.ts";
 export interface AlarmInput {
   /** The source's newest instant; never earlier than before. */
   readonly now: Instant;
+  /** A reader that has just stalled may not have read all that came after this instant. */
+  readonly readUntil?: Instant;
   readonly incidents: readonly Incident[];
   /**
    * `live`: the state is up to date. `quiet`: the pause since the last message is longer than
@@ -96,7 +98,7 @@ export class AlarmTracker {
 
   /** Raises, updates and ends alarms to match the incidents, which messages confirm to `until`. */
   #checkIncidents(
-    { now, incidents, leaderlessThreshold }: AlarmInput,
+    { now, readUntil = now, incidents, leaderlessThreshold }: AlarmInput,
     until: Instant,
     raised: Alarm[],
     end: (alarm: Alarm) => void,
@@ -118,7 +120,7 @@ export class AlarmTracker {
         this.#active.set(key, alarmOf(incident, active));
       } else {
         const raisedAt = instant(begin + rule.afterMs(incident, leaderlessThreshold));
-        if (raisedAt > (over ?? until) || raisedAt > until) continue;
+        if (raisedAt > Math.min(incident.earliestEnd ?? over ?? readUntil, until)) continue;
         // Raise no alarm for an incident that became due and ended while the stream was paused.
         if (over !== undefined && over <= until && raisedAt > (this.#pausedAt ?? until)) continue;
         const alarm = alarmOf(incident, { key, begin, raisedAt });

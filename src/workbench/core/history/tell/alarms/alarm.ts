@@ -44,7 +44,8 @@ export function isUrgent(alarm: Alarm): boolean {
  */
 export function alarmText(alarm: Alarm, now: Instant, nameOf: NameOfUuid): AlarmText {
   const lasted = formatWholeSeconds(incidentDuration(alarm, now));
-  const span = lasted === "" || alarm.endedUnseen ? "" : ` for ${lasted}`;
+  const bound = alarm.heardAfter === undefined ? "" : " or longer";
+  const span = lasted === "" || alarm.endedUnseen ? "" : ` for ${lasted}${bound}`;
   return kindOf(alarm).alarm?.text(alarm, span, nameOf) ?? { title: "", advice: "" };
 }
 
@@ -71,7 +72,8 @@ export function learnedLeaderlessThreshold(
   const elections: number[] = [];
   for (const incident of incidents) {
     if (incident.type !== "leaderless" || incident.winner === undefined) continue;
-    if (incident.end !== undefined) elections.push(since(incident.begin, incident.end));
+    const isTimed = incident.heardAfter === undefined && !incident.endedUnseen;
+    if (incident.end !== undefined && isTimed) elections.push(since(incident.begin, incident.end));
   }
 
   const usual = median(elections.slice(-ELECTIONS));

@@ -111,9 +111,9 @@ export function incidentFigures(
 
   // A silence may have hidden a leader, so it is no time without one.
   const lengthOf = (incident: Incident): Duration => {
-    const { begin, end = now } = incident;
+    const { begin, end = now, earliestEnd = end } = incident;
     const within = silences.filter((gap) => gap.begin < end && (gap.end ?? now) > begin);
-    return durationOutside([incident], gapsOf([incident, ...within]), from, end);
+    return durationOutside([incident], gapsOf([incident, ...within]), from, earliestEnd);
   };
 
   const watched = duration(Math.max(0, since(from, now) - coveredDuration(gaps, from, now)));
@@ -121,8 +121,10 @@ export function incidentFigures(
   const spans = leaderless.map(lengthOf);
   const elections = incidents.filter((incident) => "winner" in incident);
   const complete = leaderless.filter(
-    ({ end, cutOff, unwatched, heardAfter }) =>
-      end !== undefined && !cutOff && !unwatched && !heardAfter && !findSilenceAt(end, silences),
+    ({ end, cutOff, unwatched, heardAfter, earliestEnd }) =>
+      end !== undefined &&
+      !(cutOff ?? unwatched ?? heardAfter ?? earliestEnd) &&
+      !findSilenceAt(end, silences),
   );
   const usual = median(complete.map(lengthOf));
 

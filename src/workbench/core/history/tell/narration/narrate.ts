@@ -27,7 +27,7 @@ export interface Narration {
 
 interface Narrator {
   /** Describes a change in a sentence. Returns undefined if a viewer would notice no difference. */
-  describe(change: ClusterChange): Narration | undefined;
+  describe(change: ClusterChange, hasWaited?: boolean): Narration | undefined;
   /**
    * Forgets who led. Call it on a new connection, where an earlier loss of the leader explains
    * nothing.
@@ -135,10 +135,13 @@ export function createNarrator(): Narrator {
     forgetLoss() {
       loss = undefined;
     },
-    describe(change) {
+    describe(change, hasWaited) {
+      // Nothing can be timed from or to a change that has waited for the reader.
+      if (hasWaited) loss &&= { ...loss, at: undefined };
       if (change.after?.isExporter) viewer = change.after.view?.isOwn ? change.after : undefined;
       const sentence = withNewName(sentenceOf(change), change);
       trackLeaders(change);
+      if (hasWaited) loss &&= { ...loss, at: undefined };
       if (change.followsGap !== true) return sentence;
       // Nothing can be timed from a loss whose own time is unknown.
       loss = undefined;

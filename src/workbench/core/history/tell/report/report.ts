@@ -119,10 +119,15 @@ export function reportJson(report: IncidentExport): string {
 
 /** How long something was seen to last. Undefined if its end was heard late. */
 function lengthOf(
-  { begin, end }: { readonly begin: Instant; readonly end?: Instant | undefined },
+  {
+    begin,
+    end,
+    earliestEnd,
+  }: Pick<Incident, "begin" | "earliestEnd"> & { readonly end?: Instant | undefined },
   gaps: readonly Incident[],
   until: Instant,
 ): number | undefined {
+  if (earliestEnd !== undefined) return undefined;
   const silence = findSilenceAt(end ?? until, gaps);
   if (silence === undefined) return Math.max(0, (end ?? until) - begin);
   return end === undefined && begin < silence.begin ? silence.begin - begin : undefined;
