@@ -7,9 +7,9 @@ import { AlarmMonitor } from "#workbench/app/incidents/alarms/alarm-monitor.ts";
 import { watchExporter } from "../../support/app/watched-exporter.ts";
 
 /** In a `split`, the old leader goes on calling one follower. In a `handover`, nobody fails. */
-export const STORIES = ["crash", "split", "handover"] as const;
+const STORIES = ["crash", "split", "handover"] as const;
 
-export interface Script {
+interface Script {
   readonly story: (typeof STORIES)[number];
   /** How the exporter lists a leader that has crashed. */
   readonly listed: "inactive" | "follower" | "leader";
@@ -23,7 +23,7 @@ export interface Script {
   readonly readFirst: number;
 }
 
-export interface Outcome {
+interface Outcome {
   readonly mistakes: readonly string[];
   readonly cards: readonly string[];
 }
