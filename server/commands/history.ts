@@ -1,5 +1,5 @@
 /** `raftglass history`: what is wrong and who led when, by logs, a recording or an exporter. */
-import { createWriteStream, existsSync, openSync } from "node:fs";
+import { createWriteStream, existsSync, lstatSync, openSync, rmSync } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import {
@@ -38,9 +38,9 @@ import { type ListenFailure, listenToExporters } from "../diagnosis/sources/list
 import { openPods } from "../diagnosis/sources/open-pods.ts";
 import type { FilesFailure, OpenedFiles } from "../diagnosis/sources/opened-files.ts";
 import { addressesAmong, exporterUrls, isBareName } from "../http/address.ts";
-import { reasonOf } from "../recording/log-files.ts";
 import type { OpenedBytes } from "../recording/input-files.ts";
 import { partsOf, readEntries } from "../recording/recording-reader.ts";
+import { writeFailureText } from "../recording/recording-writer.ts";
 import { OWNER_ONLY, restrictToOwner } from "../recording/owner-only.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import type { KubectlFlags } from "../shared/kubectl-options.ts";
@@ -94,7 +94,7 @@ export async function withHistory(
   io: Io,
   use: HistoryUse,
 ): Promise<ExitCode> {
-  const { group } = flags;
+  const { group, output } = flags;
   const refused = refuseBadFlags(targets, flags, io);
   if (refused !== undefined) return refused;
 
@@ -113,7 +113,11 @@ export async function withHistory(
   if (isLive && group !== undefined) return exitWith(io, ONLY_LOGS);
 
   const opened = await openInput(targets, flags, ask, io, notesIo);
-  if (!opened.ok) return use.refuse(opened.error);
+  if (!opened.ok) {
+    const { writeFailure } = opened.error;
+    if (output === undefined || writeFailure === undefined) return use.refuse(opened.error);
+    return exitWith(io, `${output} can't be written, because ${writeFailure}`);
+  }
 
   const input = opened.value;
   printNotes(input, notesIo);
@@ -174,7 +178,7 @@ function openInput(
   if (ask !== undefined) return ask();
 
   // The output may replace the input, which must then be copied first.
-  return openFiles(targets, { ...io, readsInPlace: output === undefined });
+  return openFiles(targets, { ...io, readsInPlace: output === undefined || !existsSync(output) });
 }
 
 function printNotes(input: OpenedFiles, io: Io): void {
@@ -337,14 +341,19 @@ async function save(
   if (output === undefined) return undefined;
 
   const cutNames = new CutNames();
+  let isCreated = false;
   try {
     const blocks = shareRecording(found.recording(), verbatim, cutNames);
+    const isNew = lstatSync(output, { throwIfNoEntry: false }) === undefined;
     const fd = openSync(output, force ? "w" : "wx", verbatim ? OWNER_ONLY : undefined);
+    isCreated = isNew;
     if (verbatim) restrictToOwner(fd);
     const file = createWriteStream(output, { fd });
     await (/\.gz$/i.test(output) ? pipeline(blocks, createGzip(), file) : pipeline(blocks, file));
   } catch (error) {
-    return `${output} can't be written: ${reasonOf(error)}`;
+    // Half a recording would pass for a whole one, and stand in the way of the next attempt.
+    if (isCreated) rmSync(output, { force: true });
+    return writeFailureText(output, error);
   }
 
   io.err(`Wrote ${output}. Open it in the page, or play it: raftglass play ${output}`);

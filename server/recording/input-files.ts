@@ -5,7 +5,12 @@ import { setImmediate } from "node:timers/promises";
 import { type Result, countOf, displayText } from "#viewer/core/base/index.ts";
 import { InputError, type OpenedRecording } from "#workbench/core/inputs/index.ts";
 import { type FoundFile, STDIN, reasonOf, reasonSentence, recordingName } from "./log-files.ts";
-import { type StoredBytes, createTemporary, openStored } from "./stored-bytes.ts";
+import {
+  type StoredBytes,
+  TemporaryFileError,
+  createTemporary,
+  openStored,
+} from "./stored-bytes.ts";
 
 /** An open recording, which the caller must close. `notes` say what was converted or skipped. */
 export interface OpenedBytes {
@@ -28,6 +33,8 @@ export interface OpenFailure {
   readonly sentence: string;
   /** The error without the file's name. Present only if the file's content is at fault. */
   readonly reason?: string;
+  /** Present if the input is fine, but its temporary copy can't be written. */
+  readonly writeFailure?: string;
 }
 
 export interface FileOptions {
@@ -128,6 +135,14 @@ export async function storedLines(
 }
 
 export function failureOf(title: string, error: unknown): OpenFailure {
+  if (error instanceof TemporaryFileError) {
+    const writeFailure = `${error.message}. Make room there, or set TMPDIR to another folder.`;
+    return {
+      sentence: `${displayText(title, 200)} can't be copied: ${writeFailure}`,
+      writeFailure,
+    };
+  }
+
   if (!(error instanceof InputError)) {
     return { sentence: `${displayText(title, 200)} can't be read: ${reasonOf(error)}` };
   }

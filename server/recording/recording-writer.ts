@@ -42,8 +42,12 @@ export function openFileSink(path: string, overwrite: boolean): Result<Recording
   try {
     return ok(new FileSink(path, overwrite));
   } catch (error) {
-    return fail(`${displayText(path, 200)} can't be written: ${reasonOf(error)}`);
+    return fail(writeFailureText(path, error));
   }
+}
+
+export function writeFailureText(path: string, error: unknown): string {
+  return `${displayText(path, 200)} can't be written: ${reasonOf(error)}`;
 }
 
 class FileSink implements RecordingSink {

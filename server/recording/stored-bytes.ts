@@ -19,6 +19,14 @@ const BLOCK_BYTES = 524_288;
 const SMALL_BYTES = BLOCK_BYTES / 2;
 const readLater = promisify(read);
 
+/** A temporary file can't be made or written, which is no fault of the input that it should hold. */
+export class TemporaryFileError extends Error {
+  constructor(cause: unknown) {
+    const reason = cause instanceof Error ? cause.message : "the reason is unknown";
+    super(`a temporary file in ${tmpdir()} can't be written (${reason})`, { cause });
+  }
+}
+
 export class StoredBytes {
   #file: number | undefined;
 
@@ -76,10 +84,14 @@ export class StoredBytes {
     return block.subarray(0, bytesRead);
   }
 
-  /** Throws the system's error, such as a full disk. */
+  /** Appends to a temporary file. Throws a `TemporaryFileError`, as on a full disk. */
   write(data: Uint8Array): void {
-    for (let at = 0; at < data.length && this.#file !== undefined;) {
-      at += writeSync(this.#file, data, at);
+    try {
+      for (let at = 0; at < data.length && this.#file !== undefined;) {
+        at += writeSync(this.#file, data, at);
+      }
+    } catch (error) {
+      throw new TemporaryFileError(error);
     }
   }
 
@@ -98,6 +110,14 @@ export function openStored(path: string): StoredBytes {
  * behind.
  */
 export function createTemporary(): StoredBytes {
+  try {
+    return openTemporary();
+  } catch (error) {
+    throw new TemporaryFileError(error);
+  }
+}
+
+function openTemporary(): StoredBytes {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-"));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
   const stored = new StoredBytes(openSync(join(folder, "recording"), "wx+", 0o600));
