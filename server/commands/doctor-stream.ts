@@ -59,7 +59,11 @@ function isEmptyState(message: Message): boolean {
   return message.type === "state" && message.nodes.length === 0;
 }
 
-function nothingCame({ closedWith, hasInvalidText }: ExporterProbe, waitMs: number): DoctorStep {
+function nothingCame(
+  { closedWith, hasInvalidText, tooLong }: ExporterProbe,
+  waitMs: number,
+): DoctorStep {
+  if (tooLong) return bad(tooLong.found, tooLong.advice);
   if (hasInvalidText) return bad(INVALID_TEXT.found, INVALID_TEXT.advice);
   if (closedWith !== undefined) {
     const { code, words } = closedWith;
@@ -101,7 +105,8 @@ export async function collectFrames(probe: ExporterProbe, waitMs: number): Promi
 }
 
 /** Describes the format of the frames that have come. */
-export function checkDialect({ frames, hasInvalidText }: ExporterProbe): DoctorStep {
+export function checkDialect({ frames, hasInvalidText, tooLong }: ExporterProbe): DoctorStep {
+  if (tooLong) return { step: "dialect", verdict: "bad", ...tooLong };
   if (hasInvalidText) return { step: "dialect", verdict: "bad", ...INVALID_TEXT };
   const texts = frames.filter((frame) => typeof frame === "string");
   const decoded = texts.flatMap((text) => decode(text));

@@ -103,7 +103,8 @@ async function* examine(
     yield { step: "handshake", verdict: "good", found };
     const first = await checkFirstFrame(probe, flags.wait * 1_000);
     isSound = first.verdict !== "bad";
-    const isExplained = probe.frameCount > 0 || probe.hasInvalidText || probe.closedWith?.words;
+    const isExplained =
+      probe.frameCount > 0 || probe.hasInvalidText || probe.tooLong || probe.closedWith?.words;
     yield isExplained ? first : withLogAdvice(first, target.host);
 
     if (probe.frameCount > 0) {

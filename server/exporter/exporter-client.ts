@@ -15,6 +15,12 @@ import {
   handshakeRefusal,
 } from "./connection-problem.ts";
 import { withExporterToken } from "./exporter-token.ts";
+import {
+  FRAGMENTS_LIMIT,
+  FRAME_BYTES_LIMIT,
+  exceededLimit,
+  tooLongProblem,
+} from "./frame-limits.ts";
 import { LINES_HEADER, LINES_VERSION } from "./raw-lines.ts";
 
 export interface ExporterHandlers {
@@ -23,8 +29,8 @@ export interface ExporterHandlers {
   onText(text: string): void;
   /** A frame of either type that holds no UTF-8 text. */
   onBinary(bytes: Buffer): void;
-  /** A frame had more than `limit` bytes. It is lost, and `onClose` follows. */
-  onTooLong(limit: number): void;
+  /** A frame had more than `limit`, such as “1000 bytes”. It is lost, and `onClose` follows. */
+  onTooLong(limit: string): void;
   /** Called once, after everything else. */
   onClose(end: ConnectionEnd): void;
 }
@@ -78,7 +84,6 @@ interface ExporterConnectionOptions {
 }
 
 const HANDSHAKE_MS = 10_000;
-const FRAME_BYTES_LIMIT = 67_108_864;
 /**
  * The delay of TCP keep-alive, which detects a vanished host. pfsd never answers WebSocket pings.
  */
@@ -106,6 +111,7 @@ export function connectToExporter(
     skipUTF8Validation: true,
     perMessageDeflate: false,
     maxPayload: frameBytesLimit,
+    maxFragments: FRAGMENTS_LIMIT,
     maxPendingAutoPongs: PENDING_PONGS_LIMIT,
   };
 
@@ -135,14 +141,14 @@ export function connectToExporter(
 
   socket.on("error", (error) => {
     failure ??= error;
-    if (done || !("code" in error && error.code === "WS_ERR_UNSUPPORTED_MESSAGE_LENGTH")) return;
+    const limit = exceededLimit(error, frameBytesLimit);
+    if (done || limit === undefined) return;
 
     // Don't wait for the closing handshake, which would come behind the rest of the frame.
     socket.terminate();
-    handlers.onTooLong(frameBytesLimit);
-    const why = `a frame of more than ${frameBytesLimit} bytes`;
-    const problem = { found: `${where} sent ${why}.`, advice: "Have it send smaller frames." };
-    end({ code: TOO_BIG, isGoodbye: false, problem, why });
+    handlers.onTooLong(limit);
+    const why = `a frame of more than ${limit}`;
+    end({ code: TOO_BIG, isGoodbye: false, problem: tooLongProblem(limit, where), why });
   });
 
   socket.on("open", () => {

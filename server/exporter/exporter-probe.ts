@@ -8,13 +8,18 @@ import {
   handshakeRefusal,
 } from "./connection-problem.ts";
 import { withExporterToken } from "./exporter-token.ts";
+import {
+  FRAGMENTS_LIMIT,
+  FRAME_BYTES_LIMIT,
+  exceededLimit,
+  tooLongProblem,
+} from "./frame-limits.ts";
 
 export type ProbeResult =
   | { readonly probe: ExporterProbe }
   | { readonly problem: ConnectionProblem };
 
 const HANDSHAKE_MS = 5_000;
-const FRAME_BYTES_LIMIT = 67_108_864;
 /** At most this many frames and bytes are kept. */
 const FRAMES_LIMIT = 20_000;
 const BYTES_LIMIT = 67_108_864;
@@ -30,6 +35,7 @@ export function openProbe(
     ...(origin !== undefined && { origin }),
     handshakeTimeout: HANDSHAKE_MS,
     maxPayload: FRAME_BYTES_LIMIT,
+    maxFragments: FRAGMENTS_LIMIT,
     perMessageDeflate: false,
   });
 
@@ -58,6 +64,8 @@ export class ExporterProbe {
   closedWith: { readonly code: number; readonly words: string } | undefined;
   /** A text frame was not UTF-8. That has ended the connection, as it would a browser's. */
   hasInvalidText = false;
+  /** A frame exceeded a limit, which has ended the connection. */
+  tooLong: ConnectionProblem | undefined;
   /** Time to connect, in milliseconds. */
   openedAfterMs = 0;
   readonly #socket: WebSocket;
@@ -71,6 +79,10 @@ export class ExporterProbe {
     socket.on("message", (data: Buffer, isBinary) => this.#onMessage(data, isBinary));
     socket.on("error", (error) => {
       this.hasInvalidText ||= "code" in error && error.code === "WS_ERR_INVALID_UTF8";
+      const limit = exceededLimit(error);
+      if (limit === undefined) return;
+      this.tooLong = tooLongProblem(limit, "It");
+      cut();
     });
 
     socket.on("close", (code, reason) => {

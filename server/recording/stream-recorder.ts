@@ -158,9 +158,9 @@ export class StreamRecorder implements RecorderHandlers {
     if (!this.#copiesLines) this.#writeEntry(LINE.binary, bytes.toString("base64"));
   }
 
-  onTooLong(limit: number): void {
+  onTooLong(limit: string): void {
     this.lacksFrames = true;
-    this.#options.say(`A frame of more than ${limit} bytes is too long to be recorded.`);
+    this.#options.say(`A frame of more than ${limit} is too long to be recorded.`);
   }
 
   onClose({ code, isGoodbye, problem }: ConnectionEnd): void {

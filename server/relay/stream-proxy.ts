@@ -133,7 +133,7 @@ export class StreamProxy implements PassedStreams {
         send(text === undefined ? bytes : redactFrame(text));
       },
       onTooLong: (limit) =>
-        viewer?.close(TOO_BIG, `raftglass can't relay a frame of more than ${limit} bytes`),
+        viewer?.close(TOO_BIG, `raftglass can't relay a frame of more than ${limit}`),
       onClose: (end) => {
         if (viewer === undefined) {
           this.#reportRefusal(target, end);

@@ -14,7 +14,8 @@ export const FRAME_LIMIT = 16_777_216;
 
 /** Decodes one frame, which holds a message, a JSON array of them, or several lines of either. */
 export function decode(wire: string): readonly DecodeResult[] {
-  if (wire.length > FRAME_LIMIT) {
+  // Padding takes no memory to parse.
+  if (wire.length > FRAME_LIMIT && wire.trim().length > FRAME_LIMIT) {
     const sentence = `The frame has ${wire.length} characters; at most ${FRAME_LIMIT} are read.`;
     return [refused("too-long", sentence, wire)];
   }

@@ -103,6 +103,11 @@ describe("sizes", () => {
     const wire = `"${"x".repeat(FRAME_LIMIT)}"`;
     expect(decode(wire)).toMatchObject([{ ok: false, error: { reason: "too-long" } }]);
   });
+
+  it("reads a short message, however it is padded", () => {
+    const wire = '{"type":"state","data":{"nodes":[]}}'.padEnd(FRAME_LIMIT + 1);
+    expect(decode(wire)).toMatchObject([{ ok: true }]);
+  });
 });
 
 describe("depth", () => {
