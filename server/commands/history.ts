@@ -33,6 +33,7 @@ import {
 import { sourceFreshness } from "#workbench/core/stream/failure-detector/index.ts";
 import { CutNames, shareRecording } from "#workbench/core/stream/sharing/index.ts";
 import type { HistoryForms } from "../diagnosis/answer/history-forms.ts";
+import { withAddresses } from "../diagnosis/answer/short-names.ts";
 import { jsonParts, logsJson, recordingJson } from "../diagnosis/answer/history-json.ts";
 import { type ListenFailure, listenToExporters } from "../diagnosis/sources/listen.ts";
 import { openPods } from "../diagnosis/sources/open-pods.ts";
@@ -364,7 +365,8 @@ async function save(
 
 async function print(found: HistoryForms, flags: HistoryFlags, io: Io): Promise<ExitCode> {
   const { json = false, markdown = false } = flags;
-  const answer = answerFor(found.report, flags);
+  const read = answerFor(found.report, flags);
+  const answer = json ? read : withAddresses(read, found.report.logs?.members ?? []);
   if (json) {
     const parts = jsonParts({ ...answerJson(answer), ...found.json() });
     if (io.outInParts === undefined) {

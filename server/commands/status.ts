@@ -2,6 +2,7 @@
 import {
   type Answer,
   answerJson,
+  needsBothLines,
   placeJson,
   placeText,
   withoutFolders,
@@ -120,12 +121,14 @@ function forSharing(answer: ShortAnswer, logs: readonly string[]): ShortAnswer {
   const { headline, cause = "", evidence, next, limits, leftOut = [] } = answer;
   const files = [...new Set([...logs, ...(evidence?.file ? [evidence.file] : [])])];
   const short = withoutFolders(files);
+  const shared = (line?: Evidence) => (line?.file ? { ...line, file: short(line.file) } : line);
 
   return {
     ...answer,
     headline: short(headline),
     cause: short(cause),
-    evidence: evidence?.file ? { ...evidence, file: short(evidence.file) } : evidence,
+    evidence: shared(evidence),
+    second: shared(answer.second),
     next: next && { ...next, check: short(next.check) },
     limits: limits.map(short).map(withoutFoldersOf(files)),
     leftOut: leftOut.map(short).map(withoutFoldersOf(files)),
@@ -163,6 +166,8 @@ interface ShortAnswer {
   /** The main problem's sentence, unless the headline already contains it. */
   readonly cause?: string | undefined;
   readonly evidence?: Evidence | undefined;
+  /** A second line, if the first means nothing without it. */
+  readonly second?: Evidence | undefined;
   readonly next?: NextStep | undefined;
   /** The other problems, in a sentence. */
   readonly others?: string;
@@ -218,7 +223,8 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const rest = ongoing.filter((each) => each !== first);
   const next = { ...first.next, check: withoutAddLog(first.next.check) };
   const evidence = first.evidence[0] ?? rest.find((each) => !isCause(each))?.evidence[0];
-  const common = { verdict, evidence, next };
+  const second = needsBothLines(first) ? first.evidence[1] : undefined;
+  const common = { verdict, evidence, second, next };
 
   // Also mention a problem that ended just as an ongoing one began, as at a shutdown: it may
   // return.
@@ -326,12 +332,13 @@ export function partsOf(answer: ShortAnswer): readonly Part[] {
   const { headline, cause = "", evidence, next, others = "", limits, names = [] } = answer;
   const short = nameShortener(names, answer.addresses);
   const leftOut = answer.leftOut?.join(" ") ?? "";
-  const quote = evidence === undefined ? "" : quoteOf(evidence);
+  const quotes = [evidence, answer.second].flatMap((line) => (line ? quoteOf(line) : []));
+  const quoteLines = leftOut === "" && quotes.length < 2 ? 2 : 1;
 
   return [
     { form: "sentences", text: short(headline), lines: [2, 6] },
     { form: "sentences", text: short(cause), lines: [2, 3] },
-    { form: "quote", text: quote, lines: [leftOut === "" ? 2 : 1, 2] },
+    ...quotes.map((text): Part => ({ form: "quote", text, lines: [quoteLines, 2] })),
     { form: "sentences", text: next?.check ? `Next: ${short(next.check)}` : "", lines: [2, 2] },
     { form: "command", text: next?.command ?? "", lines: [2, 4] },
     { form: "sentences", text: short(others), lines: [1, 2] },

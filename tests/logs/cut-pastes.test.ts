@@ -189,7 +189,7 @@ test("one refused request does not last for hours", () => {
 });
 
 test("a server that logs on has only begun to shut down", () => {
-  const lines = [at(0, CANDIDATE), at(1, "[INFO] consul: server starting leave")];
+  const lines = [at(0, CANDIDATE), at(1, "[INFO] consul: shutting down server")];
   expect(textOf(...lines)).toContain("was shut down at 09:00:01");
   expect(textOf(...lines, at(15, "[INFO] agent: done"))).toContain(
     "began to shut down at 09:00:01",

@@ -54,7 +54,7 @@ const enters = (second: number, role: string, rest = ""): string =>
 test("a server that wins while it leaves was still told to stop", () => {
   const leaves = at(0, "[INFO]  agent.server: server starting leave");
   const text = textOf(leaves, enters(1, "candidate", "term=4"), enters(2, "leader"));
-  expect(text).toContain("shut down at 09:00:00");
+  expect(text).toContain("began to leave at 09:00:00");
 });
 
 test("tries that end with a leader don't last until the logs end", () => {

@@ -24,7 +24,8 @@ export async function discordsIn(files: Files): Promise<readonly string[]> {
 }
 
 export function discordsOf(answer: Answer): readonly string[] {
-  const found = [...ofLeaders(answer), ...ofVoters(answer), ...ofElections(answer)];
+  const laws = [ofLeaders, ofVoters, ofElections, ofLoss, ofHandover];
+  const found = laws.flatMap((law) => [...law(answer)]);
   return found.map((discord) => `${discord}, under "${answer.status.sentence}"`);
 }
 
@@ -94,5 +95,22 @@ function* ofElections({ history, leaders }: Answer): Generator<string> {
     const tries = often === "once" ? 1 : Number(often!.replaceAll(/\D/g, ""));
     const least = Math.max(who.split(/, | and /).length, lowest === highest ? 1 : 2);
     if (tries < least) yield `"${sentence}" counts too few`;
+  }
+}
+
+/** One loss of the leader has one time. */
+function* ofLoss({ status, problems }: Answer): Generator<string> {
+  const ongoing = problems.filter(({ until }) => until === undefined);
+  const text = [status, ...ongoing].map(({ sentence }) => sentence).join(" ");
+  const times = new Set(text.match(/(?<=no leader since (?:[\d-]+ )?)\d\d:\d\d:\d\d/gi));
+  if (times.size > 1) yield `there has been no leader since ${[...times].join(" and ")}`;
+}
+
+/** If the history ends with one election after a handover, and nobody leads, the status names it. */
+function* ofHandover({ status, history }: Answer): Generator<string> {
+  const [result = "", reason = ""] = history.paragraphs.at(-1)?.sentences ?? [];
+  const isOpen = status.leaders.length === 0 && result.startsWith("No winner was logged");
+  if (isOpen && reason.includes("handed the lead") && !/\bhand(?:ed)? /.test(status.sentence)) {
+    yield `the status lacks "${reason}"`;
   }
 }

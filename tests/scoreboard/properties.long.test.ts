@@ -189,3 +189,37 @@ test("headline, members, leaders and counts agree, whichever lines are given", a
 
   expect(faults).toEqual([]);
 });
+
+test("no term goes back in sound logs, however they are cut and joined", async () => {
+  const cuts = fc.record({
+    at: fc.nat(100),
+    form: fc.constantFrom("rotated", "swapped", "newest first", "gap"),
+  });
+
+  const faults = await faultsOf(
+    [named(/^timelines.*\/[79]\/all$/), 12],
+    cuts,
+    async (files, cut) => {
+      const parts = (lines: string[]) => {
+        const place = Math.floor((lines.length * cut.at) / 100);
+        return [lines.slice(0, place), lines.slice(place)] as const;
+      };
+      const older = Object.entries(withLines(files, (lines) => parts(lines)[0]));
+
+      const altered = {
+        rotated: {
+          ...withLines(files, (lines) => parts(lines)[1]),
+          ...Object.fromEntries(older.map(([path, text]) => [`${path}.1`, text])),
+        },
+        swapped: withLines(files, (lines) => parts(lines).toReversed().flat()),
+        "newest first": withLines(files, (lines) => lines.toReversed()),
+        gap: withLines(files, (lines) => lines.toSpliced(parts(lines)[0].length, lines.length / 4)),
+      };
+
+      const { problems } = await saidOf(altered[cut.form]);
+      return problems.map(({ sentence }) => sentence).filter((text) => /went back from/.test(text));
+    },
+  );
+
+  expect(faults).toEqual([]);
+});

@@ -19,3 +19,4 @@ export { RecordingHistory } from "./sources/recording-history.ts";
 export { statusToKeep } from "./parts/status.ts";
 export { lacksOnlyMajority } from "./final-situation.ts";
 export { REPLICATION_S } from "./sources/unchecked-parts.ts";
+export { needsBothLines } from "./forms/sections.ts";

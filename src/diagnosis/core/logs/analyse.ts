@@ -167,6 +167,7 @@ export function analyse(
     count: kinds.size,
     hasMetadata,
     changes: leaders.changes,
+    handovers: leaders.handovers,
     holders: replicas.holders,
     untriedFrom: untriedWinIn(evidence.facts, lookup.end),
   };

@@ -29,6 +29,7 @@ export {
   isStreak,
   isInChurn,
 } from "./history/attempts.ts";
+export type { Handover } from "./history/handovers.ts";
 export { hasWonAlone } from "./history/majority.ts";
 export {
   type AllGroups,

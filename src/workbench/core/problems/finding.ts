@@ -132,6 +132,8 @@ export interface Occurrence extends Particulars {
   readonly formerAddress?: string;
   /** Whether a member that was down is connected again, but no line shows that it serves. */
   readonly isBooting?: boolean;
+  /** Whether a member that was told to stop has only begun to leave, as far as the lines show. */
+  readonly isLeaving?: boolean;
   /**
    * Whether the problem ended because the member was dropped from the member list. `not-joined`
    * reads this too.
@@ -150,6 +152,16 @@ export interface Occurrence extends Particulars {
     readonly from: number;
     readonly until: number;
   }[];
+
+  // `lost-data`: a member has lost what it had stored.
+
+  /** It started in a lower term than it had before: in `groups` Raft groups, of which this is one. */
+  readonly termDrop?: Readonly<
+    Record<"before" | "after", { readonly term: number; readonly at: number }> & {
+      group: string | undefined;
+      groups: number;
+    }
+  >;
 
   // `no-majority`: too few voters are left to elect a leader or to commit.
 

@@ -12,7 +12,7 @@ export interface Numbered<Content> {
   readonly content: Content;
 }
 
-type Entry = Pick<Problem, "sentence" | "next" | "evidence">;
+type Entry = Pick<Problem, "sentence" | "next" | "evidence"> & { readonly kind?: string };
 export type MemberTable = ReturnType<typeof tableOf>;
 
 const PROBLEMS_SHOWN = 10;
@@ -50,8 +50,15 @@ export function sectionsOf(answer: Answer) {
     table: tableOf(answer),
     steps,
     evidenceTitle: `From the ${isOfLogs ? "logs" : answer.isOfExporter ? "exporter" : "API"}`,
-    evidence: numbered(all, (entry) => entry.evidence.slice(0, urgent.includes(entry) ? 2 : 1)),
+    evidence: numbered(all, (entry) =>
+      entry.evidence.slice(0, urgent.includes(entry) || needsBothLines(entry) ? 2 : 1),
+    ),
   };
+}
+
+/** Whether the problem's two lines may prove nothing apart, as the terms before and after a start. */
+export function needsBothLines({ kind }: Pick<Entry, "kind">): boolean {
+  return kind === "lost-data";
 }
 
 /** Removes repeated steps and repeated links. */

@@ -5,6 +5,7 @@ import type { ReportedHealth } from "#viewer/core/protocol/index.ts";
 import { type FinalSituation, finalSituationOf, lacksOnlyMajority } from "../final-situation.ts";
 import type { Report } from "../report.ts";
 import { describeGroupsStatus } from "./groups-status.ts";
+import { lastHandoverIn } from "./handover.ts";
 import { leaderlessText } from "./status-leaderless.ts";
 import {
   degradedText,
@@ -39,13 +40,8 @@ export function statusIn(report: Report): AnswerStatus {
   if (groups !== undefined) {
     const { state, since, tally } = groups;
     const leaders = [...tally.led.keys()].toSorted(compareNames);
-    return {
-      state,
-      leaders,
-      since,
-      at,
-      ...describeGroupsStatus(groups, cluster, final.ongoing, clock.time),
-    };
+    const words = describeGroupsStatus(groups, cluster, final.ongoing, clock.time);
+    return { state, leaders, since, at, ...words, sentence: withHandover(words.sentence, report) };
   }
 
   const { leaders } = final;
@@ -58,7 +54,9 @@ export function statusIn(report: Report): AnswerStatus {
 
   const since = isUnseen ? undefined : final.since;
   const sentence = isUnseen ? unseenMajorityText(final) : WORDS[state](final);
-  if (situation.view === undefined) return { state, leaders, since, at, sentence: begun(sentence) };
+  if (situation.view === undefined) {
+    return { state, leaders, since, at, sentence: withHandover(begun(sentence), report) };
+  }
 
   const view = report.nameOf(situation.view.uuid);
   const isNamed = state === "healthy" && situation.confirmed === situation.working;
@@ -71,6 +69,17 @@ export function statusIn(report: Report): AnswerStatus {
     view,
     sentence: isNamed ? sentence : `Seen from ${view}: ${sentence}`,
   };
+}
+
+/** Adds the handover that no known leader has followed. It comes first if nothing else is known. */
+function withHandover(sentence: string, report: Report): string {
+  const handover = lastHandoverIn(report);
+  if (handover === undefined) return sentence;
+
+  const { groups, situation } = report;
+  if (groups || situation.state !== "unknown") return `${sentence} ${handover.sentence}`;
+  const isAll = handover.isFresh && situation.ongoing.length === 0;
+  return `${handover.sentence} ${isAll ? "The lines end too soon to show who leads now." : sentence}`;
 }
 
 /** The status as it is stored in a recording of logs, or sent to viewers of followed logs. */

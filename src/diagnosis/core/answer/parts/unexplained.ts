@@ -21,6 +21,7 @@ import { lacksOnlyMajority } from "../final-situation.ts";
 import { ASK_AGAIN, REPORT_REPLIES, adviceOnReplies } from "../sources/unchecked-parts.ts";
 import { timesText } from "./places.ts";
 import type { AnswerStatus } from "./status.ts";
+import { lastHandoverIn } from "./handover.ts";
 import { leaderNamed } from "./leaders.ts";
 import { begun } from "./status-phrases.ts";
 
@@ -58,6 +59,10 @@ const NO_PROBLEM =
   "cover the time when it began.";
 const ENDS_EARLY = "The lines end too soon to tell if this lasts: add those that follow.";
 
+const AFTER_HANDOVER =
+  "A handover is routine, but no line shows who took over. Add the lines that follow, from every " +
+  "member.";
+const NO_SUCCESSOR = "Raftglass doesn't recognise why no leader followed the handover.";
 const IS_STARTING = "If no leader was elected after this start, add the lines that follow.";
 
 /** The part of an answer for what no problem explains. Undefined if there is nothing to add. */
@@ -76,6 +81,13 @@ export function describeUnexplained(report: Report, status: AnswerStatus): Unexp
       check: IS_STARTING,
       isStarting: true,
     };
+  }
+
+  const handover = lastHandoverIn(report);
+  const isCalm = report.problems.every(({ until }) => until !== undefined);
+  if (handover && isCalm && (handover.isFresh || report.leaderlessMembers === undefined)) {
+    const found = listWarnings(frequentWarnings(logs), clock);
+    return { heading: "", warnings: [], ...found, check: AFTER_HANDOVER };
   }
 
   const trouble = findTrouble(report, status);
@@ -130,7 +142,7 @@ function hasExplainedElection({ elections }: LogHistory): boolean {
 
 /** A lag that is only probable, or a shutdown, may itself have a cause that a warning shows. */
 function explainsLittle({ kind, confidence, label }: ReportProblem): boolean {
-  return kind === "behind" ? confidence === "probable" : label === "shut down";
+  return kind === "behind" ? confidence === "probable" : ["shut down", "leaving"].includes(label);
 }
 
 /** Lists the warnings around the trouble, and says what to check if it is ongoing. */
@@ -231,7 +243,8 @@ function findTrouble(report: Report, status: AnswerStatus): UnexplainedTrouble |
   const isQuiet = groups?.state === "unknown" && !groups.tally.unknown.some((it) => it.complaint);
   const since = (isQuiet ? undefined : status.since) ?? ongoing[0]?.from;
   if (status.state !== "healthy" && since !== undefined) {
-    return { sentence: describeLastStepDown(report) ?? NO_CAUSE, at: since };
+    const sentence = lastHandoverIn(report) ? NO_SUCCESSOR : describeLastStepDown(report);
+    return { sentence: sentence ?? NO_CAUSE, at: since };
   }
 
   const last = status.leaders.length === 0 ? elections.at(-1) : undefined;

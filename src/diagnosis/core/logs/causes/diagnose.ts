@@ -6,6 +6,7 @@ import type { IndexedHistory } from "../history/history.ts";
 import { addReasons } from "./elections/reasons.ts";
 import { findInLeaderships } from "./leadership.ts";
 import { findLeaderless } from "./leaderless-members.ts";
+import { withLostTerms } from "./lost-terms.ts";
 import { findNoMajority } from "./no-majority.ts";
 import { findStated } from "./stated.ts";
 import { countIn, overlapping } from "../history/links.ts";
@@ -29,7 +30,7 @@ export function findingsIn(indexed: IndexedHistory): readonly ProblemFinding[] {
   const outages = findNoMajority(lookup, single);
 
   return [
-    ...causes,
+    ...withLostTerms(causes, lookup),
     ...findLeaderless(lookup, single),
     ...outages,
     ...findInLeaderships(lookup, causes, outages),

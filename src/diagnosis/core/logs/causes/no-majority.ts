@@ -41,8 +41,24 @@ export function findNoMajority(
     const isCounted = parts.some(
       (one) => one.isCounted && (until < Infinity || one.until === until),
     );
-    return buildFinding({ ...parts[0], until, isCounted }, causes, lookup);
+    const { from } = parts[0];
+    const since = until < Infinity || isCounted ? from : skipEarlierLosses(from, lookup);
+    return buildFinding({ from: since, until, isCounted }, causes, lookup);
   });
+}
+
+/**
+ * The beginning of an ongoing outage whose complaints began at `from`. If each complaining member may
+ * have had a leader since then, the earlier complaints were about another loss.
+ */
+function skipEarlierLosses(from: number, lookup: Lookup): number {
+  const views = viewsAt(lookup.history, lookup.end);
+  const writers = new Set(between(lookup.signs("no-majority"), from, Infinity).map(({ by }) => by));
+  const losses = [...writers].map((name) => {
+    const view = views.find(({ member }) => member.name === name);
+    return view !== undefined && view.ledAt >= from ? view.from : from;
+  });
+  return losses.length === 0 ? from : Math.min(...losses);
 }
 
 function ongoingAt(causes: readonly ProblemFinding[], at: number): readonly ProblemFinding[] {
@@ -243,7 +259,7 @@ function findReportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]):
     const until = Math.min(elected, found, isOver ? lastAt : Infinity);
     if (isOrdinary({ from, until }, run, causes, lookup)) continue;
 
-    outages.push(backdate({ from, until }, led, lookup));
+    outages.push(backdate({ from, until }, run[0]?.by, led, lookup));
   }
 
   return outages;
@@ -278,14 +294,22 @@ function findComplaints(
 }
 
 /** Moves an outage's beginning back: a member loses its leader a while before it complains. */
-function backdate({ from, until }: Period, led: readonly Period[], lookup: Lookup): Outage {
-  const lost = viewsAt(lookup.history, from)[0]?.from ?? from;
+function backdate(
+  { from, until }: Period,
+  by: string | undefined,
+  led: readonly Period[],
+  lookup: Lookup,
+): Outage {
+  const views = viewsAt(lookup.history, from);
+  const lost = views[0]?.from ?? from;
   const before = lookup.leadershipsBefore(from).at(-1);
   const followsUnseenLeader = led.some(
     (it) => it.until <= from && it.until > (before?.from ?? -Infinity),
   );
 
-  const ended = followsUnseenLeader ? from : (before?.end?.latest ?? from);
+  // Without a known leader before it, only the complaining member's own loss counts.
+  const own = views.find(({ member }) => member.name === by)?.from ?? from;
+  const ended = followsUnseenLeader ? from : before ? (before.end?.latest ?? from) : own;
   return { from: Math.min(from, Math.max(lost, ended)), until };
 }
 
@@ -330,7 +354,8 @@ function isOrdinary(
   if (until < Infinity && lastAt - from < NOTICE_MS) return true;
 
   // The members of a new cluster wait for the last one to start.
-  const wasLed = lookup.leadershipsBefore(from).length > 0;
+  const wasLed =
+    lookup.leadershipsBefore(from).length > 0 || (lookup.history.handover?.at ?? Infinity) <= from;
   const started = lookup.last("start", lastAt);
   const isStarting = !wasLed && lookup.last("start", from) > -Infinity;
   if (run.length > 1 && lastAt - Math.max(from, isStarting ? started : from) >= NOTICE_MS) {

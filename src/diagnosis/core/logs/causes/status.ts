@@ -22,7 +22,7 @@ import { possibleWriters } from "../place/members/possible-writers.ts";
 import { viewsAt } from "../history/views.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 import { isUndated } from "../read/log-time.ts";
-import { NOTICE_MS } from "../read/times.ts";
+import { NOTICE_MS, ONE_EVENT_MS } from "../read/times.ts";
 import { diagnosisOf } from "./log-problems.ts";
 
 export interface LogStatus {
@@ -179,7 +179,9 @@ function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, ongoing: readon
   });
   if (running.length === 0) return undefined;
 
-  const since = Math.max(...running.map((view) => view.from));
+  // One loss has one time: that of its problem, which also knows the members' complaints.
+  const lostAt = Math.max(...running.map((view) => view.from));
+  const since = stuck?.from ?? lostAt;
   const names = [...new Set(running.map(({ member }) => member.name))];
   const sole = logs.signs.findLast(
     ({ sign, by }) => sign.detail === "sole voter" && by === names[0],
@@ -190,8 +192,8 @@ function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, ongoing: readon
     since,
     isProbable: said.length > 0 && said.every(({ sign }) => sign.needsNoLeader),
     isMoment: stuck === undefined && logs.facts.every(({ fact }) => fact.type !== "role"),
-    isSole: names.length === 1 && sole !== undefined && sole.lastAt >= since,
-    isSeen: views.some((view) => view.from === since && view.isSeen),
+    isSole: names.length === 1 && sole !== undefined && sole.lastAt >= lostAt,
+    isSeen: views.some((view) => Math.abs(view.from - since) <= ONE_EVENT_MS && view.isSeen),
   };
 }
 

@@ -12,7 +12,7 @@ import type { TimedSign } from "../history/log-history.ts";
 import { type Lookup, mayOutvote, unlessOngoing } from "../history/lookup.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
-import { isProbable, isHint } from "../read/sign.ts";
+import { type Sign, isProbable, isHint } from "../read/sign.ts";
 import { evidenceOf } from "./evidence.ts";
 import { countIn, isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import { type UnreachablePeriod, blamedFor, partitionsIn } from "./failing-links.ts";
@@ -238,6 +238,7 @@ function buildFinding(
     forMs: isOngoing ? findSilenceMs(member, from, lookup) : undefined,
     startedAt,
     isBooting: isOngoing && isOnlyConnected(absence, signs, lookup),
+    isLeaving: how === "shutdown" && lookup.isLeaving(member, from),
     wasLeader,
     isFormerLeader,
     effect: isOut ? "no-vote" : "risk",
@@ -319,10 +320,16 @@ function dateEnd(
 function sumUpComplaints({ parts }: MergedAbsence, reports: Reports): ProblemFinding["complaints"] {
   if (!parts.every(({ link }) => link?.isRepeated)) return undefined;
   return sumOfComplaints(
-    reports.complaints.flatMap(({ sign: { basis, fault }, count, at, lastAt }) =>
-      basis === "supporting" ? [] : { count, from: at, until: lastAt, fault },
+    reports.complaints.flatMap(({ sign, count, at, lastAt }) =>
+      isFailedCall(sign) ? { count, from: at, until: lastAt, fault: sign.fault } : [],
     ),
   );
+}
+
+/** Whether the line reports a failed call, and not a peer's message or the length of a silence. */
+function isFailedCall({ basis, isWarning, detail, amount }: Sign): boolean {
+  const isOfMessage = detail === "disrupts" || detail === "higher term";
+  return basis !== "supporting" && !isWarning && !isOfMessage && amount === undefined;
 }
 
 /** Whether the absence is inferred from a silent log, or from signs that prove nothing. */

@@ -5,6 +5,7 @@ import type { LinePlace } from "../read/log-reader.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import type { LastSign, Problem } from "#viewer/core/protocol/index.ts";
 import { firstFrom, justAfter } from "./fact-index.ts";
+import type { Handover } from "./handovers.ts";
 
 /** A line in which a server reports that a group has no majority. */
 export interface GroupComplaint extends LinePlace {
@@ -40,6 +41,8 @@ export interface AllGroups {
    * The time from which some group's leader may have been deposed without any server logging it.
    */
   readonly untriedFrom: number | undefined;
+  /** For each group, its last handover, if no line shows a leader after it. */
+  readonly handovers: ReadonlyMap<string, Handover>;
   /** For each group, the servers known to hold it. Empty if the servers never lack a majority. */
   readonly holders: ReadonlyMap<string, ReadonlySet<string>>;
   /** The problems of the servers and of all groups, in the order in which an answer lists them. */

@@ -17,6 +17,7 @@ import { findElections } from "./elections.ts";
 import { cutsIn, eventsOf, placeOf } from "./events.ts";
 import { FactIndex } from "./fact-index.ts";
 import { gapsOf, uncoveredIn } from "./gaps.ts";
+import { openHandoverIn } from "./handovers.ts";
 import { doubtOfHealth, doubtOfStoppedPeer } from "./health-doubts.ts";
 import { linksIn } from "./links.ts";
 import { Lives } from "./lives.ts";
@@ -26,6 +27,7 @@ import { namedLeadersIn } from "./named-leaders.ts";
 import { leadershipsOf } from "./leaderships.ts";
 import { Roster } from "./roster.ts";
 import { traceStatuses } from "./statuses.ts";
+import { termDropsIn } from "./term-drops.ts";
 import { tidyFacts } from "./tidy-facts.ts";
 
 /** A history whose elections have no reasons yet, with the indexes needed to find those reasons. */
@@ -128,12 +130,14 @@ export function historyIn(
     ...pick(evidence, "group", "groups"),
     otherGroups: groups.map(({ name }) => name).filter((name) => name !== group),
     namedLeaders: namedLeadersIn({ facts, signs, leaders, members: members.all }, evidence.facts),
+    handover: openHandoverIn(facts, members.named, lives.end),
     ...pick(logs, "objectFiles", "newestFirst", "turned", "warnings", "isYearAssumed"),
     isInconclusive: lack !== undefined,
     leadersFrom: findLeaderSource(ofGroup),
     missing,
     conditions: [],
     links: [],
+    termDrops: [],
     diagnosis: { problems: [], lastSigns: [] },
   };
 
@@ -150,6 +154,9 @@ export function historyIn(
 
   // Conditions and links come last, because their durations depend on who led and who was running.
   Object.assign(history, { conditions: conditionsIn(lookup), links: linksIn(lookup) });
+  const { key, written } = evidence;
+  const termed = written ?? only(ofGroup, ({ fact }) => !key || (fact.storedFor ?? key) === key);
+  Object.assign(history, { termDrops: termDropsIn(termed, { lookup, index, logs }) });
   const events = [...history.events, ...cutsIn(history, sources)].toSorted((a, b) => a.at - b.at);
   return { history: Object.assign(history, { events }), lookup, index, members, isTimeGuessed };
 }

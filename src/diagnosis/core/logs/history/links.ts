@@ -121,28 +121,49 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
     const answers = isAnswer(logged[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
     if (logged.every(({ sign }) => sign.basis === "supporting")) return [];
 
-    const own: FailedLink[] = [];
-    let first = 0;
-    for (const [index, sign] of logged.entries()) {
-      const answer = answers[firstFrom(answers, sign.lastAt)];
-      const contactAt = Math.min(
+    const contactAfter = (sign: TimedSign): number =>
+      Math.min(
         findContact(sign, peer, lookup),
-        answer?.at ?? Infinity,
+        answers[firstFrom(answers, sign.lastAt)]?.at ?? Infinity,
         droppedAt(sign),
       );
-
-      const next = logged[index + 1];
-      if (next !== undefined && next.at < Math.min(contactAt, dueAt(sign, lookup))) continue;
-
-      const spell = logged.slice(first, index + 1);
-      if (showFailure(spell, lookup)) own.push(linkOf(spell, contactAt, lookup));
-      first = index + 1;
-    }
-
-    return own;
+    return linksAmong(logged, contactAfter, lookup);
   });
 
   return found.toSorted((a, b) => a.from - b.from);
+}
+
+/** Cuts one link's complaints into spells, at each contact and where a complaint isn't repeated. */
+function linksAmong(
+  logged: readonly TimedSign[],
+  contactAfter: (sign: TimedSign) => number,
+  lookup: Lookup,
+): readonly FailedLink[] {
+  const links: FailedLink[] = [];
+  let first = 0;
+  for (const [index, sign] of logged.entries()) {
+    const contactAt = contactAfter(sign);
+    const next = logged[index + 1];
+    if (next !== undefined && next.at < Math.min(contactAt, dueAt(sign, lookup))) continue;
+
+    const spell = logged.slice(first, index + 1);
+    first = index + 1;
+    const failures = spell.filter((each) => !each.sign.isWarning);
+    if (failures.length === spell.length || !showFailure(failures, lookup)) {
+      if (showFailure(spell, lookup)) links.push(linkOf(spell, contactAt, lookup));
+      continue;
+    }
+
+    // Only the failed calls make a failure. It begins with the first of them, and so with its warning.
+    for (const link of linksAmong(failures, contactAfter, lookup)) {
+      const [firstAt = 0, lastAt = 0] = [link.signs[0]?.at, link.signs.at(-1)?.lastAt];
+      const signs = between(spell, firstAt - NOTICE_MS - CLOCK_ERROR_MS, justAfter(lastAt));
+      const from = Math.min(link.from, signs[0]?.at ?? Infinity);
+      links.push({ ...link, signs, ...(from < link.from && { from, began: changeBy(from) }) });
+    }
+  }
+
+  return links;
 }
 
 /** Supporting lines need a real complaint beside them, or the loss of that peer as the leader. */

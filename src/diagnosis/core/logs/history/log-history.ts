@@ -8,8 +8,10 @@ import type { LogRole } from "../read/log-fact.ts";
 import type { LeaderSource } from "../read/leader-source.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import type { TimedSign } from "../read/records/sign-record.ts";
+import type { TermLine } from "../read/term-lines.ts";
 import type { LastSign, LinkFault, Problem } from "#viewer/core/protocol/index.ts";
 import type { AllGroups } from "./all-groups.ts";
+import type { Handover } from "./handovers.ts";
 
 export type { TimedFact, TimedSign };
 
@@ -252,6 +254,8 @@ export interface LeaderlessView {
   until: number;
   /** True if no line shows the end, so that `until` is only the last report before a gap. */
   endsInGap: boolean;
+  /** When the member's previous period ended because it had a leader again, or may have had one. */
+  readonly ledAt: number;
   /** The leader whose heartbeats the member stopped receiving. */
   lostLeader: LogMember | undefined;
   /** True if the member was the leader, and stepped down because too few members answered. */
@@ -283,6 +287,22 @@ export interface NamedLeader extends LinePlace {
   readonly by: string;
   readonly at: number;
   /** The time after which the line no longer shows who leads. */
+  readonly until: number;
+}
+
+/** A line in which a member states its term. It may lack its text. */
+export interface StatedTerm extends LinePlace, Partial<Pick<TermLine, "text" | "said">> {
+  readonly term: number;
+  readonly at: number;
+}
+
+export interface TermDrop {
+  readonly member: string;
+  readonly group: string | undefined;
+  readonly startedAt: number;
+  readonly before: StatedTerm;
+  readonly after: StatedTerm;
+  /** When the member had reached its old term again, or Infinity. */
   readonly until: number;
 }
 
@@ -335,6 +355,8 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   readonly conditions: readonly Condition[];
   /** Which links failed, in the order of time. */
   readonly links: readonly FailedLink[];
+  /** The starts in a lower term than the member had stored, in any of the groups. */
+  readonly termDrops: readonly TermDrop[];
   readonly gaps: readonly MemberGap[];
   /** The Raft groups that this history doesn't cover, those with the most elections first. */
   readonly otherGroups: readonly string[];
@@ -353,6 +375,8 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   /** Hosts in the used files that are named like members, but logged nothing of use. */
   readonly unusedHosts: readonly string[];
   readonly namedLeaders: readonly NamedLeader[];
+  /** The last handover, if no line shows a leader after it. */
+  readonly handover: Handover | undefined;
 }
 
 /** The time at which the last log ends. Its last Raft line may be much older. */

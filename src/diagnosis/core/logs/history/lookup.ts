@@ -17,6 +17,7 @@ import {
   timeAfter,
 } from "./fact-index.ts";
 import { tellingSigns } from "./hints.ts";
+import { isStillLeaving } from "./leaving.ts";
 import { type Downtime, heardIn } from "./lives.ts";
 import {
   type HowDown,
@@ -159,6 +160,12 @@ export class Lookup {
     });
 
     return downtimes;
+  }
+
+  /** Whether a member that was told to stop at `from` has only begun to leave. */
+  isLeaving(name: string, from: number): boolean {
+    const member = this.history.members.find((each) => each.name === name);
+    return member !== undefined && isStillLeaving(member, from, this.#index);
   }
 
   /** The leaderships in force at `at`. A split brain has two, with the newer one last. */

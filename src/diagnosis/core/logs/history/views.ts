@@ -21,6 +21,7 @@ export class OwnViews {
   #hadLeader = false;
   #role: LogRole | undefined;
   #term = Infinity;
+  #ledAt = -Infinity;
 
   /**
    * Takes the member's next fact. Its last report holds until a line or a silence ends it (rule 2).
@@ -34,7 +35,7 @@ export class OwnViews {
     if (!isLed && fact.type !== "started" && fact.role !== "follower") {
       this.#lose(timed, sources);
     } else if (fact.role !== "follower" || this.#mayHaveFound(timed, sources)) {
-      this.end(at);
+      this.end(at, fact.type !== "started");
     }
 
     this.#hadLeader = isLed || (this.#hadLeader && fact.type !== "started");
@@ -43,8 +44,9 @@ export class OwnViews {
   }
 
   /** Ends the open period. One that is as brief as an ordinary election is discarded. */
-  end(at: number): void {
+  end(at: number, mayBeLed = true): void {
     if (this.open === undefined) return;
+    if (mayBeLed) this.#ledAt = at;
     this.open.until = at;
     if (!this.open.hasSteppedDown && at - this.open.from <= CLOCK_ERROR_MS) this.all.pop();
     this.open = undefined;
@@ -74,6 +76,7 @@ export class OwnViews {
       lastAt: at,
       until: Infinity,
       endsInGap: false,
+      ledAt: this.#ledAt,
       lostLeader: undefined,
       hasSteppedDown,
     };

@@ -13,6 +13,7 @@ import { factsOfSign, signsIn } from "./signs/signs-in-line.ts";
 import { SYSTEMS, systemsFrom } from "./systems/index.ts";
 import { keptOf } from "./records/kept-facts.ts";
 import type { Repeat } from "./search/statement.ts";
+import { type TermLines, keepTermLine } from "./term-lines.ts";
 import { machineAmong } from "./wrappers/writer-labels.ts";
 
 export type FactPlace = Pick<LoggedFact, "file" | "line" | "time" | "source">;
@@ -39,6 +40,7 @@ export class FactLog {
   likely = SYSTEMS;
   /** For each source, the machine that its lines named most recently. */
   readonly machines = new Map<string, { readonly name: string; readonly at: number }>();
+  readonly termLines: TermLines = { courses: new Map(), silences: new Map() };
   readonly #signs = new SignLog();
   /** The product (Consul, Nomad or Vault) that last wrote to each source. */
   readonly products = new Map<string, string>();
@@ -98,7 +100,7 @@ export class FactLog {
 
     this.#noticeMachine(place, line);
     this.#noticeSystem(writer, system);
-    this.#addFacts(place, program, line, facts, system);
+    this.#addFacts(place, program, candidate, facts, system);
     return true;
   }
 
@@ -141,7 +143,7 @@ export class FactLog {
   #addFacts(
     { file, line, source, time }: FactPlace,
     program: string | undefined,
-    { pid, alike, repeat }: CandidateLine["line"],
+    { text, line: { pid, alike, repeat, message } }: CandidateLine,
     facts: readonly OwnedFact[],
     { name: system }: LogSystem,
   ): void {
@@ -150,7 +152,9 @@ export class FactLog {
       const group = sharedName(said);
       const logged = { file, line, time, source, system, program, pid, member, group };
       const kept = repeat?.kept[at] ?? keptOf(fact, alike?.lastFacts, at);
-      this.#keep(new FactRecord(storeLine(logged, undefined), kept, termIn(fact)));
+      const record = new FactRecord(storeLine(logged, undefined), kept, termIn(fact));
+      this.#keep(record);
+      keepTermLine(this.termLines, record, text, message);
       this.#signs.notice(source, kept);
     }
   }
@@ -158,15 +162,18 @@ export class FactLog {
   pack() {
     const facts = packFacts(this.facts);
     const signs = packSigns(this.#signs.signs);
-    return { facts, signs, products: this.products, machines: this.machines };
+    const { products, machines, termLines } = this;
+    return { facts, signs, products, machines, termLines };
   }
 
   /** Adds the facts and signs that another thread has read from other files. */
-  absorb({ facts, signs, products, machines }: ReturnType<FactLog["pack"]>): void {
+  absorb({ facts, signs, products, machines, termLines }: ReturnType<FactLog["pack"]>): void {
     unpackFacts(facts, (record) => this.#keep(record));
     for (const sign of unpackSigns(signs)) this.#signs.signs.push(sign);
     for (const [source, product] of products) this.products.set(source, product);
     for (const [source, machine] of machines) this.machines.set(source, machine);
+    for (const [key, course] of termLines.courses) this.termLines.courses.set(key, course);
+    for (const [key, ms] of termLines.silences) this.termLines.silences.set(key, ms);
   }
 
   #noticeMachine(

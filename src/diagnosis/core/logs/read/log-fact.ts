@@ -102,8 +102,11 @@ export type LogFact =
     }
   /** The process exited at once because its port was in use, probably by the running member. */
   | { readonly type: "port-taken" }
-  /** The writer's Raft started. This can happen several times in one process. */
-  | { readonly type: "raft-started" }
+  /**
+   * The writer's Raft started. This can happen several times in one process. With `isNew` it has no
+   * data, and counts as a new member.
+   */
+  | { readonly type: "raft-started"; readonly isNew?: true }
   /** The writer is transferring leadership. `isLikely` means that the line is ambiguous. */
   | { readonly type: "transfer"; readonly to?: string; readonly isLikely?: true }
   /** The writer has completed a leadership transfer. */
@@ -139,6 +142,10 @@ export type LogFact =
   | { readonly type: "mentions"; readonly leaving: string; readonly step: RemovalStep }
   /** The writer loads its metadata from Mnesia, which has no Raft, or is moving it to Khepri. */
   | { readonly type: "mentions"; readonly store: "mnesia" | "khepri" }
+  /** The writer has handed over all its leads for maintenance. */
+  | { readonly type: "mentions"; readonly isDrained: true }
+  /** The writer's Raft has read `term` from its disk for the group `storedFor`. */
+  | { readonly type: "mentions"; readonly storedFor: string; readonly term: number }
   /** The writer started as the only member of its cluster. */
   | { readonly type: "mentions"; readonly isSole: true }
   /** The writer is a client of the servers, and runs no Raft. */
@@ -176,6 +183,8 @@ export type LogFact =
       readonly forMs?: number | undefined;
       /** The process was unresponsive because it was busy computing. */
       readonly isBusy?: true;
+      /** The writer only begins to leave its cluster. It runs on, and logs its shutdown later. */
+      readonly isLeaving?: true;
       /** Why the writer resigned, in our words or in those of the line. */
       readonly why?: string;
       /** The connection was a NATS route to another member, possibly a redundant one. */
@@ -322,6 +331,8 @@ export interface LogSystem {
   readonly listsMembers?: "one by one" | "always";
   /** The note for a server that runs without Raft. */
   readonly withoutRaft?: string;
+  /** When a member writes a new term to its disk. Absent if it may do so just after logging it. */
+  readonly storesTerm?: "before logging it" | "with a vote";
   /** Only a member that leads at that moment logs facts of these types. */
   readonly leadersOnly?: readonly LogFact["type"][];
   /** Only a leader logs that a peer has a newer term. */

@@ -18,7 +18,7 @@ import { TurnedLog } from "./forms/turned-log.ts";
 import { asContinuing, findLaterFiles, rotationsOf } from "./later-files.ts";
 import { LineIntake } from "./line-intake.ts";
 import { LogEdges } from "./log-edges.ts";
-import type { LinePlace, LoggedFact } from "./log-fact.ts";
+import { type LinePlace, type LoggedFact, lineKey, startsUp } from "./log-fact.ts";
 import { MembersLogs } from "./members-logs.ts";
 import { MessageFinder, hasRaftWords, holdsSeveralLines } from "./message-finder.ts";
 import { AlikeLines } from "./wrappers/alike-lines.ts";
@@ -27,6 +27,7 @@ import type { MarkedLine } from "./search/word-search.ts";
 import type { LoggedSign } from "./records/sign-record.ts";
 import { rootCauseBelow } from "./stack-trace.ts";
 import { SYSTEMS } from "./systems/index.ts";
+import { NOTICE_MS } from "./times.ts";
 import { type Unread, UnreadLines } from "./unread-lines.ts";
 import { type ShapeTally, WarningCollector } from "./warnings/warning-collector.ts";
 import { GREP } from "./wrappers/unwrap.ts";
@@ -47,6 +48,7 @@ export interface ReadLogs extends Unread, FileTimes {
   /** The product (Consul, Nomad or Vault) of each source whose lines reveal it. */
   readonly products: ReadonlyMap<string, string>;
   readonly machines: FactLog["machines"];
+  readonly termLines: FactLog["termLines"];
   readonly lines: number;
   /** The number of lines from a module called Raft, plus routine Raft lines from other modules. */
   readonly raftLines: number;
@@ -77,6 +79,9 @@ interface Section extends TimedSection {
   subjects: readonly Subject[];
   isYearChecked: boolean;
 }
+
+/** How far above a start the last line of the process before it is looked for. */
+const BOOT_LETTERS = 2_000;
 
 export class LogReader {
   readonly #year: number;
@@ -233,7 +238,7 @@ export class LogReader {
 
   /** The result so far. It covers the members' logs, or all files if none is a member's log. */
   get result(): ReadLogs {
-    const { facts, signs, products, machines } = this.#log;
+    const { facts, signs, products, machines, termLines } = this.#log;
     const writers = this.#membersLogs.choose(facts);
     const chosen = new Set(writers.map(({ file }) => file));
     const rotations = rotationsOf(
@@ -267,6 +272,7 @@ export class LogReader {
       ...fileTimesOf(sections),
       products,
       machines,
+      termLines,
       ...this.#unread.of(isChosen),
       lines: this.lineCount,
       raftLines: this.#raftLines,
@@ -359,11 +365,15 @@ export class LogReader {
       const hasTrace = (marks & MARK.trace) !== 0;
       const alike = hasTrace ? undefined : this.#alike.find(context, block, marked, text);
       const line = Math.abs(before + index + 1);
+      const first = this.factsFound;
       if (alike === undefined) {
         this.#unwrap(section, block, marked, text, line);
       } else {
         this.#add(section, alike, text, marks, line);
       }
+
+      const logged = this.#log.facts[first];
+      if (logged && startsUp(logged.fact)) this.#measureSilence(logged, section, block, marked);
     }
 
     order.steps.endBlock(block);
@@ -372,6 +382,22 @@ export class LogReader {
     watch.add(block, before + 1);
     edges.add(block.bytes, before + block.found.count, order.steps);
     section.warnings.add(section, block, before);
+  }
+
+  /** Notes how long the log was silent before a start, if the line before that is close by. */
+  #measureSilence(start: LoggedFact, section: Section, block: LineBlock, marked: MarkedLine): void {
+    const { context, edges } = section;
+    const text = edges.around(block, marked).earlier(BOOT_LETTERS).slice(-BOOT_LETTERS);
+    const lines = context.timedLines(text + block.text(marked.from, marked.to), "last");
+    const own = lines.at(-1);
+    if (own === undefined) return;
+
+    // A process logs a few lines before the one that announces its start.
+    const last = lines.findLast(
+      ({ host, program, at }) =>
+        host === own.host && program === own.program && at < own.at - NOTICE_MS,
+    );
+    if (last !== undefined) this.#log.termLines.silences.set(lineKey(start), own.at - last.at);
   }
 
   #unwrap(

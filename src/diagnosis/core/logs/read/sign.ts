@@ -51,6 +51,8 @@ export interface Sign extends Particulars {
   readonly unlessAt?: string;
   /** The line reports the last probe's result, so it may still appear after a reconnection. */
   readonly lags?: true;
+  /** The line warns of something other than a call's result, so it is no failed call. */
+  readonly isWarning?: true;
   /** The line has no time of its own, and got that of the line before. */
   readonly isUndated?: boolean;
   /** The problem lasts until the member restarts, even if it is never logged again. */

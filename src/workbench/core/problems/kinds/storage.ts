@@ -1,4 +1,5 @@
 /** The kinds of problem with a member's data, or the room for it. */
+import { countOf, displayText } from "#viewer/core/base/index.ts";
 import {
   asksOwnHost,
   step,
@@ -119,12 +120,24 @@ function lossText({ who, at, probably, isFatal, often, detail }: Case): string {
   return `${who} ${probably}lost some or all of its data${then}.`;
 }
 
+/** Such as “went back from term 7 at 09:00:00 to term 6 at 09:40:00, after a restart”. */
+function dropText(
+  { before, after, group, groups }: NonNullable<Case["termDrop"]>,
+  { setup }: Case,
+): string {
+  const [from, to] = [before, after].map(({ term, at }) => `term ${term} at ${setup.time(at)}`);
+  const more = groups > 1 ? `, and likewise in ${countOf(groups - 1, "more group")}` : "";
+  const where = group === undefined ? "" : ` in "${displayText(group, 100)}"`;
+  return `went back from ${from} to ${to}${where}${more}`;
+}
+
 /**
  * A member has lost entries that the others know it had. `detail` may say more:
  * - `running`: its files vanished while it ran.
  * - `unformatted`: it may never have had any data.
  * - `reformatted`: its storage has a new id.
  * - `mixed`: two parts of its storage have different ids.
+ * - `term`: only its `termDrop` shows the loss.
  */
 export const LOST_DATA: KindOfProblem = {
   effect: "no-vote",
@@ -132,20 +145,30 @@ export const LOST_DATA: KindOfProblem = {
   blames: "named",
 
   words(found) {
-    const { who, probably, isFatal, detail } = found;
-    const sentence = lossText(found);
+    const { who, probably, isFatal, detail, termDrop, tense } = found;
+    const drop = termDrop && dropText(termDrop, found);
+    const risk = tense("may vote", "could have voted");
+    const sentence =
+      detail === "term"
+        ? `${who} ${drop}: it ${probably}lost stored data across a restart, and ${risk} twice in a term.`
+        : lossText(found) + (drop ? ` It ${drop}.` : "");
     if (detail === "unformatted") {
       return { brief: `${who} has no data`, label: "no data", sentence };
     }
     const label = `${isFatal === true ? "crashed: " : ""}data ${probably}lost`;
-    return { brief: `${who} has ${probably}lost its data`, label, sentence };
+    const data = detail === "term" ? "stored data" : "its data";
+    return { brief: `${who} has ${probably}lost ${data}`, label, sentence };
   },
-  next: (found) =>
-    found.detail === "reformatted"
-      ? step(`On ${found.who}, compare directory.id with the id in that line.`, storedIds(found))
-      : step(
-          `On ${found.who}, see if the data volume is mounted. If the data is gone, the ` +
-            "member has to be replaced.",
-          onData("findmnt -T", found),
-        ),
+  next(found) {
+    const { who, detail } = found;
+    if (detail === "reformatted") {
+      return step(`On ${who}, compare directory.id with the id in that line.`, storedIds(found));
+    }
+
+    const check =
+      detail === "term"
+        ? "see if an older copy of the data was put back, or the disk loses writes. If so"
+        : "see if the data volume is mounted. If the data is gone";
+    return step(`On ${who}, ${check}, the member has to be replaced.`, onData("findmnt -T", found));
+  },
 };

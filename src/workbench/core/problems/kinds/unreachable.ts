@@ -256,6 +256,11 @@ function shutdownWords(found: Case): ProblemWords {
     };
   }
 
+  if (found.isLeaving) {
+    const sentence = `${whoLed} began to leave ${at}.${endText(found)}`;
+    return { brief: `${who} began to leave`, label: "leaving", sentence };
+  }
+
   const ranOn = lastSigns.some((sign) => sign.at > from + EXITED_MS);
   return {
     brief: `${who} was shut down`,

@@ -4,6 +4,7 @@ import type { Basis } from "#workbench/core/problems/index.ts";
 import { type FactIndex, justAfter, between } from "../../history/fact-index.ts";
 import type { CauseKind, LogHistory, TimedFact, Period } from "../../history/log-history.ts";
 import { isSilent } from "../../history/links.ts";
+import { isStillLeaving } from "../../history/leaving.ts";
 import { heardIn } from "../../history/lives.ts";
 import type { LinePlace } from "../../read/log-reader.ts";
 import {
@@ -93,6 +94,10 @@ export function leaderFate(loss: LossContext, ledOn: boolean): ElectionCause | u
     .find((cause) => cause !== undefined && (cause.basis === "stated" || !ledOn));
 }
 
+function stopText({ leader, at, index }: LossContext): string {
+  return isStillLeaving(leader, at, index) ? "began to leave" : "was shut down";
+}
+
 function transferred(loss: LossContext): ElectionCause | undefined {
   const { leader, at, index } = loss;
   // A transfer to the leader itself began its leadership, and did not end it.
@@ -114,7 +119,7 @@ function transferred(loss: LossContext): ElectionCause | undefined {
   const to = candidates.map(({ name }) => name).join(" or ");
   const handed = `${basis === "stated" ? "" : "probably "}handed the lead to ${to}`;
   const cause = stops.length > 0 ? "shutdown" : "transfer";
-  const what = `${leader.name} ${stops.length > 0 ? "was shut down and " : ""}${handed}`;
+  const what = `${leader.name} ${stops.length > 0 ? `${stopText(loss)} and ` : ""}${handed}`;
 
   return { cause, culprit: leader, what, basis, evidence: [...stops, ...lines] };
 }
@@ -138,7 +143,7 @@ function left(loss: LossContext): ElectionCause | undefined {
   const isBack = index.events(leader, "started", justAfter(from), at).length > 0;
   // A leader that starts the election itself, without a restart, has not finished shutting down.
   if (loss.candidates[0] === leader && !isBack && steppedDown(loss)) return undefined;
-  const gone = removed(leader, "was", from, loss) ?? said("shutdown", "was shut down");
+  const gone = removed(leader, "was", from, loss) ?? said("shutdown", stopText(loss));
   return gone ?? (isBack ? undefined : said("sealed", "was sealed"));
 }
 

@@ -15,6 +15,7 @@ import type { TimedFact } from "../../history/log-history.ts";
 import type { LogMembers } from "../../place/members/members.ts";
 import { type Lookup, mayOutvote } from "../../history/lookup.ts";
 import type { GroupChange, GroupComplaint } from "../../history/all-groups.ts";
+import { type Handover, HandoverTracker } from "../../history/handovers.ts";
 import type { Replicas } from "./replicas.ts";
 
 /** After this many election rounds without a winner, a group may count as leaderless. */
@@ -33,6 +34,7 @@ interface GroupState {
   complainedAt?: number;
   /** The previous leader, if it has logged nothing since it was replaced and may not know yet. */
   deposed?: string | undefined;
+  readonly handover: HandoverTracker;
 }
 
 /**
@@ -162,6 +164,16 @@ export class GroupLeaders {
     this.changes.sort((a, b) => a.at - b.at);
   }
 
+  /** The groups' handovers that no known leader has followed. */
+  get handovers(): ReadonlyMap<string, Handover> {
+    const open = new Map<string, Handover>();
+    for (const [name, { handover }] of this.#groups) {
+      const last = handover.openAt(this.#lookup.end);
+      if (last !== undefined) open.set(name, last);
+    }
+    return open;
+  }
+
   #server(name: string): Server {
     return entryOf(this.servers, name, () => new Server());
   }
@@ -192,7 +204,11 @@ export class GroupLeaders {
 
   #add(timed: TimedFact, { named }: LogMembers): void {
     const { fact, owner, at, group: name = "" } = timed;
-    const group = entryOf(this.#groups, name, (): GroupState => ({ name }));
+    const group = entryOf(this.#groups, name, (): GroupState => ({
+      name,
+      handover: new HandoverTracker(),
+    }));
+    group.handover.add(timed, named);
     const leads = group.last?.leader === owner.name;
     if (fact.role === "leader") {
       this.#win(group, timed);

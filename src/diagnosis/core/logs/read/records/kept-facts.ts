@@ -71,7 +71,7 @@ function blankOf(type: KeptFact["type"]): Partial<Record<keyof KeptFact, unknown
   if (type === "trouble") {
     return {
       type, trouble: _, other: _, loss: _, forMs: _, isBusy: _, why: _, isRoute: _, mayBeLater: _,
-      isAddress: _,
+      isAddress: _, isLeaving: _,
     };
 }
 

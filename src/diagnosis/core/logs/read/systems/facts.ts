@@ -17,6 +17,7 @@ export function line(pattern: RegExp | string, factsOf: FactsOf = () => []): Lin
 
 export const STARTED: LogFact = { type: "started" };
 export const SHUTDOWN: LogFact = { type: "trouble", trouble: "shutdown" };
+export const LEAVING: LogFact = { type: "trouble", trouble: "shutdown", isLeaving: true };
 export const LOST_MAJORITY: LogFact = { type: "trouble", trouble: "lost-majority" };
 
 /** The name of a member that has only a number. */

@@ -225,5 +225,6 @@ export const KAFKA: LogSystem = {
   complainsEveryMs: 15_000,
   looksLikeRaft: /\[RaftManager .*(?:transition|[vV]ote|\b[eE]lect|[cC]andidate|[lL]eader|resign)/,
   namesLeader: true,
+  storesTerm: "before logging it",
   listsMembers: "always",
 };

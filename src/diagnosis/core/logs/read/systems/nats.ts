@@ -10,6 +10,7 @@ import {
 } from "../log-fact.ts";
 import {
   type FactsOf,
+  LEAVING,
   LOST_MAJORITY,
   SHUTDOWN,
   STARTED,
@@ -132,10 +133,9 @@ const LINES: readonly LinePattern[] = [
     pattern: /^JetStream cluster (?:stream|consumer) '([^']+)' has NO quorum, stalled/,
     read: ([, group]) => owned(LOST_MAJORITY, undefined, group),
   },
-  metaLine(
-    /^(?:Initiating Shutdown|Entering lame duck mode|Trapped "(?:interrupt|terminated)" signal)/,
-    () => SHUTDOWN,
-  ),
+  metaLine(/^(?:Initiating Shutdown|Trapped "(?:interrupt|terminated)" signal)/, () => SHUTDOWN),
+  // The server sends its clients away for up to two minutes before it shuts down.
+  metaLine(/^Entering lame duck mode/, () => LEAVING),
   // The server goes on, but all its Raft groups stop.
   metaLine(/^JetStream out of .*DISABLED|^Initiating JetStream Shutdown/, () => SHUTDOWN),
   metaLine(/^Starting JetStream$/, () => ({ type: "raft-started" })),

@@ -105,6 +105,19 @@ const LINES: readonly LinePattern[] = [
   groupLine(`${PRE_VOTE}[sS]ending (?:pre)?vote request to ${NODE}`, ([, other]) => [
     { type: "mentions", other: node(other) },
   ]),
+  // The fact has no group: a start doesn't make the leaders of all partitions unknown.
+  line(
+    `${RAFT}Starting with voted_for .* term ${TERM}.* initial_state`,
+    ([, storedFor = "", term]) => ({
+      type: "mentions",
+      storedFor,
+      term: Number(term),
+    }),
+  ),
+  line(String.raw`${SHARD}cluster - \S+ - Node draining has completed`, () => ({
+    type: "mentions",
+    isDrained: true,
+  })),
   groupLine(`${PRE_VOTE}(?:${ROUTINE})`, () => []),
   line(String.raw`${SHARD}.* Closed unresponsive connection to \{?(\d+)`, ([, id]) =>
     lostLink(node(id), "silent"),
@@ -124,12 +137,14 @@ export const REDPANDA: LogSystem = {
     ..."leader vote Vote Starting Stopping... Shutdown".split(" "),
     "Redpanda v#",
     "unresponsive conn",
+    "Node draining has",
   ],
   lines: LINES,
   signs: REDPANDA_SIGNS,
   logger: /\[shard +\d/,
   // `default_backoff_policy` pauses for up to 15 s, and the next call then has yet to time out.
   complainsEveryMs: 20_000,
+  storesTerm: "with a vote",
   groups: { metadata: ["redpanda/controller/0"], kindOf: () => "partition", logsStepDown: true },
   looksLikeRaft: /\] raft - \[group_id:.*? - .*(?:\bleader(?:ship)?\b|[vV]ot(?:e|ing)\b|election)/,
 };

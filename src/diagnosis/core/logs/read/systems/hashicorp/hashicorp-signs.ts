@@ -489,7 +489,8 @@ export const HASHICORP_SIGNS: readonly SignPattern[] = [
     read: ([, id], valueOf) => ({
       peer: id ?? valueOf("id"),
       detail: "no gossip",
-      // The peer may still be reachable at the fallback address.
+      // The call comes next, and may well reach the peer at the fallback address.
+      isWarning: true,
       lags: true,
       isMember: true,
       basis: "inferred",

@@ -11,6 +11,7 @@ import {
 } from "../../log-fact.ts";
 import {
   type Facts,
+  LEAVING,
   LOST_MAJORITY,
   SHUTDOWN,
   STARTED,
@@ -103,8 +104,8 @@ const FAILED =
  */
 const STOPPING = new RegExp(
   String.raw`^(?:[\w.]+: |==> )?(?:Caught:? signal[:= ]+(?:terminated|interrupt)|` +
-    "Gracefully shutting down|[Rr]equesting shutdown|shutting down (?:server|raft sub-system)|" +
-    'server starting leave|received signal "(?:interrupt|terminated|\\w+", shutting down)|' +
+    "[Rr]equesting shutdown|shutting down (?:server|raft sub-system)|" +
+    'received signal "(?:interrupt|terminated|\\w+", shutting down)|' +
     "(?:Vault|OpenBao) shutdown triggered)",
 );
 
@@ -134,7 +135,10 @@ const SEALED: LogFact = { type: "trouble", trouble: "sealed" };
 
 const LINES: readonly LinePattern[] = [
   line(/^initial configuration/i, ([whole = ""], valueOf) => [
-    { type: "raft-started" },
+    {
+      type: "raft-started",
+      ...((/index=0\b/.test(whole) || valueOf("index") === "0") && { isNew: true }),
+    },
     ...membersIn(whole.includes("Suffrage") ? whole : valueOf("servers")),
   ]),
   line(/^==> Starting (?:Consul|Nomad) agent/, () => STARTED),
@@ -255,6 +259,8 @@ const LINES: readonly LinePattern[] = [
   line(/^failed to (?:take snapshot|get log|commit logs|append to logs)\b/i, () => [
     { type: "mentions" },
   ]),
+  // A server that leaves waits for its removal and for open calls, and only then shuts down.
+  line(/^(?:[\w.]+: |==> )?(?:Gracefully shutting down|server starting leave)/, () => LEAVING),
   line(STOPPING, () => SHUTDOWN),
   // JSON logs give the signal as a number: 2 is SIGINT, and 15 SIGTERM.
   line(/^Caught$/, (_, valueOf) =>
