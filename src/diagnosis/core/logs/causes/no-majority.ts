@@ -6,7 +6,7 @@ import { firstFrom, justAfter, between } from "../history/fact-index.ts";
 import type { TimedSign, Attempt, LeaderlessView, Period, Voters } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { periodsUnderUnseenLeader } from "../history/unseen-leaders.ts";
-import { viewsAt } from "../history/views.ts";
+import { leaderlessSince, viewsAt } from "../history/views.ts";
 import { isProbable } from "../read/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { lacksLines } from "../read/unread-lines.ts";
@@ -431,16 +431,21 @@ function buildFinding(
   const isEvent = during(causes, from).some((it) => (it.began?.earliest ?? it.from) === from);
   const isProven = isCounted && voters.isWhole && !lacksLines(lookup.history, from, until);
 
+  // What is said of several members holds only from the last one's loss on.
+  const witness = findWitness(facts, lookup);
+  const since =
+    witness && until === Infinity ? leaderlessSince(witness.names, from, lookup.history) : from;
+
   return {
     kind: "no-majority",
     members: [],
     others: listAffected(facts, lookup),
     from,
     until: unlessOngoing(until),
-    began: changeBy(from, isEvent),
+    began: changeBy(since, isEvent && since === from),
     ended: dateEnd(outage, writers, causes, lookup),
     count,
-    witness: findWitness(facts, lookup),
+    witness,
     confidence: isProven ? "proven" : "probable",
     isMajorityGone: isProven && leavesTooFew(listDown(facts, lookup), from, lookup),
     detail: countsLaggingVoter(facts) ? "behind" : detail,

@@ -19,7 +19,7 @@ import {
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import { majorityAmong } from "../history/majority.ts";
 import { possibleWriters } from "../place/members/possible-writers.ts";
-import { viewsAt } from "../history/views.ts";
+import { leaderlessSince, viewsAt } from "../history/views.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 import { isUndated } from "../read/log-time.ts";
 import { NOTICE_MS, ONE_EVENT_MS } from "../read/times.ts";
@@ -179,10 +179,10 @@ function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, ongoing: readon
   });
   if (running.length === 0) return undefined;
 
-  // One loss has one time: that of its problem, which also knows the members' complaints.
   const lostAt = Math.max(...running.map((view) => view.from));
-  const since = stuck?.from ?? lostAt;
   const names = [...new Set(running.map(({ member }) => member.name))];
+  // One loss has one time, so this is worked out as for its problem.
+  const since = stuck ? leaderlessSince(names, stuck.from, logs) : lostAt;
   const sole = logs.signs.findLast(
     ({ sign, by }) => sign.detail === "sole voter" && by === names[0],
   );

@@ -13,6 +13,25 @@ export function viewsAt({ views }: Pick<LogHistory, "views">, at: number): LogHi
   return during(views, at).filter(({ until }) => at < until);
 }
 
+/**
+ * Since when none of these members has had a leader, in an ongoing outage that began at `from`. Each
+ * counts from its first complaint, or from the loss that its own log shows.
+ */
+export function leaderlessSince(
+  names: readonly string[],
+  from: number,
+  { views, signs }: Pick<LogHistory, "views" | "signs">,
+): number {
+  const losses = names.map((name) => {
+    const view = views.findLast(({ member, until }) => member.name === name && until === Infinity);
+    const complaint = signs.find(
+      ({ at, by, sign }) => at >= from && by === name && sign.kind === "no-majority",
+    );
+    return Math.min(view?.from ?? Infinity, complaint?.at ?? Infinity);
+  });
+  return Math.max(from, ...losses.filter(Number.isFinite));
+}
+
 /** Collects the periods in which one member had no leader. */
 export class OwnViews {
   /** All periods so far. If the last one hasn't ended, it is also `open`. */

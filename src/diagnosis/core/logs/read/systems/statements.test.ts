@@ -238,7 +238,7 @@ statements(
   JetStream cluster new stream leader for 'A > S' => role leader
   JetStream cluster stream 'A > S' has NO quorum, stalled => trouble lost-majority
   Trapped "terminated" signal => trouble shutdown
-  Entering lame duck mode, stop accepting new clients => trouble shutdown
+  Entering lame duck mode, stop accepting new clients => trouble shutdown true
   Transfer of stream leader for 'A > S' to 'n' => transfer n
   RAFT [abc - _meta_] Leader falling behind, stepping down: pindex 9, commit 1
     => trouble resigned it fell behind; role follower
