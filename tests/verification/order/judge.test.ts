@@ -93,3 +93,26 @@ it("notices a wrong count", { tags: "long" }, () => {
   }));
   expect(broken).toEqual(["wrong count"]);
 });
+
+it("notices a clock that runs backwards", { tags: "long" }, () => {
+  const broken = brokenBy(({ frame }) => ({
+    header: `No majority for ${1_000 - Math.floor(frame.picture.at / 1_000)} s`,
+  }));
+  expect(broken).toEqual(["clock runs backwards"]);
+});
+
+it("notices a grant from a voter that is drawn in a later term", { tags: "long" }, () => {
+  const broken = brokenWith(({ picture: { cluster } }) => ({
+    ...cluster,
+    nodes: new Map(
+      [...cluster.nodes].map(([uuid, node]) => [uuid, { ...node, raft: { term: 99 } }]),
+    ),
+  }));
+  expect(broken).toContain("grant of an earlier term");
+});
+
+it("notices a leader that awaits answers for no entry", { tags: "long" }, () => {
+  const caption = { lead: "", rest: "The leader awaits the answers." };
+  const log = { type: "cells", rows: [], caption } as unknown as Screen["log"];
+  expect(brokenBy(() => ({ log }))).toEqual(["wait for answers"]);
+});

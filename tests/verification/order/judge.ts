@@ -1,10 +1,21 @@
 /** Shows a stream to the page frame by frame, and holds what is drawn against what was true. */
 import type { StagedFrame } from "#viewer/app/graph/staged-session.ts";
 import { type Cluster, isCandidate, statusOf } from "#viewer/core/cluster/index.ts";
+import { type LogInView, logInView } from "#workbench/app/replicated-log/log-in-view.ts";
+import type { AppState } from "#workbench/app/store/index.ts";
+import { drawnState } from "#workbench/app/store/drawing.ts";
 import { drawnPage } from "../../support/app/drawn-page.ts";
 import { ViewedPage } from "../faults/lectures/surfaces.ts";
 import { type Stream, endOf } from "../laws/stream.ts";
-import { contradicts, deniesWin, findFalseVote, miscounts } from "./screen-laws.ts";
+import { Clocks } from "./clocks.ts";
+import {
+  contradicts,
+  deniesWin,
+  findFalseVote,
+  findStaleGrant,
+  miscounts,
+  missaysWait,
+} from "./screen-laws.ts";
 import { type TrueState, TrueStates, rolesOf } from "./true-states.ts";
 import { TrueVotes } from "./true-votes.ts";
 
@@ -18,11 +29,14 @@ export interface Judgement {
   readonly mistakes: ReadonlyMap<string, string>;
 }
 
-/** What one frame shows. The header is empty while it has an alarm that is ahead of the picture. */
+/** What one frame shows. */
 export interface Screen {
   readonly frame: StagedFrame;
   readonly header: string;
+  /** The header has an alarm that is ahead of the picture. */
+  readonly isAhead: boolean;
   readonly sentence: string;
+  readonly log: LogInView | undefined;
 }
 
 type Page = ReturnType<typeof drawnPage>;
@@ -41,6 +55,7 @@ export function judge(stream: Stream, spoil = (screen: Screen, _page: Page) => s
   const votes = new TrueVotes();
   const read = { held: 0, crowns: 0, voted: 0 };
   const mistakes = new Map<string, string>();
+  const clocks = new Clocks();
   const crowns = new Set<object>();
   const losers = new Set<string>();
   let shown = 0;
@@ -50,7 +65,7 @@ export function judge(stream: Stream, spoil = (screen: Screen, _page: Page) => s
     viewed.show(now);
     truth.read(eventLog);
     votes.read(eventLog, store.getState().cluster, now);
-    const screen = spoil(readScreen(page), page);
+    const screen = spoil(readScreen(page, store.getState()), page);
     const { frame } = screen;
     const { cluster, held } = frame.picture;
     const mark: Mark = (rule, what) => {
@@ -80,6 +95,8 @@ export function judge(stream: Stream, spoil = (screen: Screen, _page: Page) => s
 
     judgeScreen(screen, votes, mark);
     judgeLosers(frame, losers, mark);
+    const clock = clocks.findBackwards(screen.header, frame);
+    if (clock !== undefined) mark("clock runs backwards", clock);
     read.voted += Number(frame.scene.votes.size > 0);
 
     while ((stream[line]?.at ?? Infinity) <= now) line += 1;
@@ -91,13 +108,16 @@ export function judge(stream: Stream, spoil = (screen: Screen, _page: Page) => s
   return { read: { ...read, crowns: crowns.size }, mistakes };
 }
 
-function readScreen(page: Page): Screen {
+function readScreen(page: Page, state: AppState): Screen {
   const frame = page.frame();
   const { words, isAhead } = page.header();
-  return { frame, header: isAhead ? "" : words, sentence: page.sentence() };
+  const log = logInView(drawnState(state));
+  return { frame, header: words, isAhead, sentence: page.sentence(), log };
 }
 
-function judgeScreen({ frame, header, sentence }: Screen, votes: TrueVotes, mark: Mark): void {
+function judgeScreen(screen: Screen, votes: TrueVotes, mark: Mark): void {
+  const { frame, sentence, log } = screen;
+  const header = screen.isAhead ? "" : screen.header;
   const { picture } = frame;
   for (const [part, words] of Object.entries({ header, sentence })) {
     const isUnlike = contradicts(words, picture) || deniesWin(words, picture);
@@ -107,6 +127,10 @@ function judgeScreen({ frame, header, sentence }: Screen, votes: TrueVotes, mark
   const vote = findFalseVote(picture, votes);
   if (vote !== undefined) mark("false vote", vote);
   if (miscounts(sentence, picture, votes)) mark("wrong count", sentence);
+
+  const grant = findStaleGrant(frame, votes);
+  if (grant !== undefined) mark("grant of an earlier term", grant);
+  if (missaysWait(log, picture)) mark("wait for answers", JSON.stringify(log?.caption));
 }
 
 /** A candidate that was drawn as not elected never leads that term. `losers` remembers them. */

@@ -5,6 +5,7 @@ import { runsIn } from "../laws/runs.ts";
 import type { Stream } from "../laws/stream.ts";
 import { lectureTrial } from "../sentence/lectured.ts";
 import { writtenTrial } from "../sentence/written.ts";
+import { judgeBusyClocks } from "./clocks.ts";
 import { judge } from "./judge.ts";
 import { quickStream } from "./quick.ts";
 
@@ -61,7 +62,10 @@ export function main(args: readonly string[]): number {
     let crowns = 0;
     let voted = 0;
     for (const [name, stream] of trials) {
-      const { read, mistakes } = judge(stream());
+      const lines = stream();
+      const { read, mistakes: found } = judge(lines);
+      const late = judgeBusyClocks(lines);
+      const mistakes = late ? new Map(found).set("clock of a busy page", late) : found;
       for (const [rule, where] of mistakes) console.log(`${rule}: ${title}, ${name}, ${where}`);
       held += read.held;
       crowns += read.crowns;
@@ -84,7 +88,7 @@ function seedsFrom(first: number, length: number): readonly number[] {
 }
 
 function recordings(): Trial[] {
-  return ["exporter-runs", "lectures", "pfsd-runs"]
+  return ["exporter-runs", "lectures", "pfsd-runs", "pfsd-class"]
     .flatMap((folder) => runsIn(`tests/fixtures/${folder}`))
     .filter(({ streams }) => streams.length === 1)
     .map(({ name, streams }) => [name, () => streams[0]!]);

@@ -1,6 +1,8 @@
 /** The laws of one frame: its header, its sentence and its graph agree, and its votes are true. */
 import type { StagedFrame } from "#viewer/app/graph/staged-session.ts";
-import { type ClusterNode, isCandidate } from "#viewer/core/cluster/index.ts";
+import { type ClusterNode, isCandidate, isLeading } from "#viewer/core/cluster/index.ts";
+import type { EdgeLook } from "#viewer/core/picture/arrows/index.ts";
+import type { LogInView } from "#workbench/app/replicated-log/log-in-view.ts";
 import { shortLabel } from "#workbench/app/ui/controls/index.ts";
 import { toldWin } from "../../support/core/wins.ts";
 import type { TrueVotes } from "./true-votes.ts";
@@ -50,6 +52,46 @@ export function findFalseVote(picture: Picture, truth: TrueVotes): string | unde
   });
 
   return wrong && `${wrong.voter} voted for ${wrong.candidate}`;
+}
+
+/** The first grant, as an arrow or a packet, of a term below the one in which its voter is drawn. */
+export function findStaleGrant(
+  { scene, picture }: StagedFrame,
+  truth: TrueVotes,
+): string | undefined {
+  const drawn = new Set([
+    ...scene.packets.seq.subarray(0, scene.packets.count),
+    ...(scene.arrows as readonly Partial<EdgeLook>[]).flatMap(({ events = [] }) =>
+      events.map(({ seq }) => seq),
+    ),
+  ]);
+
+  const stale = truth.votes.find(
+    ({ voter, term = Infinity, seq = -1 }) =>
+      drawn.has(seq) && term < (picture.cluster.nodes.get(voter)?.raft?.term ?? 0),
+  );
+  return stale && `${stale.voter} grants ${stale.candidate} its vote of term ${stale.term}`;
+}
+
+/**
+ * Whether the log's caption fails to say that the leader awaits the answers, although a majority is
+ * drawn with its open entry. Or whether it says so without such a leader.
+ */
+export function missaysWait(log: LogInView | undefined, { cluster }: Picture): boolean {
+  if (log?.type !== "cells" || log.caption === undefined) return false;
+  const { lead, rest } = log.caption;
+  const index = Number(/^Entry (\d+) is on /.exec(lead)?.[1]);
+  const copies = log.rows.flatMap(({ uuid, cells }) => {
+    const cell = cells.find(({ first, state }) => first === index && state === "open");
+    return cell?.entry ? { node: cluster.nodes.get(uuid), term: cell.entry.term } : [];
+  });
+
+  const isLed = copies.some(
+    ({ node, term }) => node && isLeading(node) && (node.raft?.term ?? term) === term,
+  );
+  const isDue = isLed && 2 * copies.length > cluster.counts.voters;
+  const isSaid = rest.includes("The leader awaits the answers.");
+  return isSaid ? !isDue : isDue && !/It takes|leads without|term \d/.test(rest);
 }
 
 /** Whether the sentence counts more votes for the winner than it has got, or less than a majority. */

@@ -2,7 +2,13 @@
 import type { WriteView } from "#workbench/core/history/tell/election-replay/index.ts";
 import type { ReturnView } from "#workbench/core/history/tell/return-replay/index.ts";
 import { type MemberRequest, serialMarksOf } from "#viewer/core/clients/index.ts";
-import { type Cluster, countVoters, isLearner, majorityOf } from "#viewer/core/cluster/index.ts";
+import {
+  type Cluster,
+  countVoters,
+  isLeading,
+  isLearner,
+  majorityOf,
+} from "#viewer/core/cluster/index.ts";
 import {
   type EntryId,
   type LogColumn,
@@ -329,8 +335,20 @@ function captionOf(
     ),
     rest:
       fateUnderLaterLeader(open, rows, cluster) ??
-      (copies < majorityOf(counts) ? text.needs(majorityOf(counts)) : text.noCommit),
+      (copies < majorityOf(counts)
+        ? text.needs(majorityOf(counts))
+        : describeWait(open, rows, cluster)),
   };
+}
+
+/** Why an entry that a majority has is open. Only its leader's own log can show that it waits. */
+function describeWait(entry: EntryId, rows: CellsPicture["rows"], { nodes }: Cluster): string {
+  const isLed = rows.some(({ uuid, isStale, cells }) => {
+    const node = nodes.get(uuid);
+    const cell = cells.find(({ first }) => first === entry.index);
+    return !isStale && node !== undefined && isLeading(node) && has(cell, entry);
+  });
+  return isLed ? text.awaited : text.noCommit;
 }
 
 /** What becomes of an uncommitted entry once a later term has a leader. Copies no longer decide. */

@@ -62,7 +62,8 @@ export const logText = {
   copies: (entry: string, copies: number, voters: number, isExact: boolean) =>
     `Entry ${entry} is on ${isExact ? "" : "at least "}${inWords(copies)} of ${inWords(voters)}.`,
   needs: (majority: number) => `It takes ${inWords(majority)} to commit.`,
-  noCommit: "Waiting for the commit.",
+  awaited: "The leader awaits the answers.",
+  noCommit: "No commit has been seen.",
   doomed: (index: number, term: number) => `Entry ${index} of term ${term} will be overwritten.`,
   braces: {
     doomed: { lead: "Not committed:", rest: "will be overwritten" },

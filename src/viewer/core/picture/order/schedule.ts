@@ -24,6 +24,11 @@ interface Hold {
 
 export interface DrawnMoment extends Hold {
   /**
+   * The instant that clocks and ages show. It is later than `at` if a busy page has drawn the time
+   * of a record before reading it.
+   */
+  readonly clockAt: Instant;
+  /**
    * The answers whose senders have acted in the picture, by sequence number. An answer counts for
    * its receiver only once it has landed, but its sender has voted, or stored the entries, before.
    */
@@ -51,6 +56,8 @@ export class Schedule {
   #wins: { readonly winner: string; readonly stood: number; readonly won: number }[] = [];
   /** The last moment that was returned, and the hold that it shows. */
   #last: { readonly hold: Hold; readonly moment: DrawnMoment } | undefined;
+  /** When the true moment was last drawn. */
+  #trueAt = -Infinity;
   /** By sequence number, in order. */
   readonly #plans = new Map<number, RecordPlan>();
 
@@ -116,6 +123,7 @@ export class Schedule {
     }
 
     const [hold] = this.#holds;
+    if (hold === undefined) this.#trueAt = now;
     this.#wins = this.#wins.filter(({ won }) => hold !== undefined && won >= hold.next);
     // A sender's own report may be held for as long as any record is.
     this.#answers = this.#answers.filter(({ from }) => hold && from > now - MOST_BEHIND_MS);
@@ -133,7 +141,8 @@ export class Schedule {
     const isSame = last?.until === until && last.winner === winner;
     if (isSame && last.answers.length === answers.length) return last;
 
-    this.#last = { hold, moment: { ...hold, until, answers, winner } };
+    const clockAt = instant(Math.max(hold.at, this.#trueAt));
+    this.#last = { hold, moment: { ...hold, clockAt, until, answers, winner } };
     return this.#last.moment;
   }
 

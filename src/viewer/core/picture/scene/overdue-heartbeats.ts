@@ -26,7 +26,7 @@ const SECOND = 1_000;
 
 export function findOverdueHeartbeats(picture: OverdueInput): OverdueHeartbeats {
   const { timers, cluster, held, step, greyed, isLastKnown } = picture;
-  const at = held?.at ?? picture.at;
+  const at = held?.clockAt ?? picture.at;
   const texts = new Map<string, string>();
   let nextAt = Infinity;
   const isLost = greyed || (isLastKnown === true && !timers?.isWaiting(cluster));

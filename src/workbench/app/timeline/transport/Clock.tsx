@@ -12,7 +12,7 @@ import {
   type AppState,
   instantFormat,
 } from "../../store/index.ts";
-import { heldTime } from "../../store/drawing.ts";
+import { clockTime } from "../../store/drawing.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";
 import { useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 
@@ -31,7 +31,7 @@ export function Clock() {
   const isLive = useAppStore(isLiveSource);
 
   const text = useSampled(
-    (state, now) => clockText(format, isLive ? (heldTime(state) ?? now) : now, isLive ? 0 : 3),
+    (state, now) => clockText(format, isLive ? clockTime(state, now) : now, isLive ? 0 : 3),
     Object.is,
     isLive ? LIVE_MS : PLAYING_MS,
   );

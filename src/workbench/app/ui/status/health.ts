@@ -1,5 +1,11 @@
 /** Describes the cluster's health for the header, for exported files and for embedding pages. */
-import { type Duration, type Instant, since, formatDuration } from "#viewer/core/base/index.ts";
+import {
+  type Duration,
+  type Instant,
+  duration,
+  since,
+  formatDuration,
+} from "#viewer/core/base/index.ts";
 import {
   type Health,
   describeSituation,
@@ -44,7 +50,9 @@ export function describeHealth(
   // A page that is behind, or has just stalled, would measure its own delay.
   const isBehind = (state.session?.behindSince?.() ?? Infinity) < now;
   const isTimed = !isBehind && timedUntil(state.session, now) === now;
-  const health = { ...describeSituation(situation, isTimed ? write : () => ""), situation };
+  const aheadMs = state.drawn?.at === now ? state.drawn.clockAt - now : 0;
+  const writeSpan = (span: Duration): string => (isTimed ? write(duration(span + aheadMs)) : "");
+  const health = { ...describeSituation(situation, writeSpan), situation };
   if (lastConfirmation(state, now) === undefined) return { ...health, isLastKnown: false, age: "" };
 
   const age = isBehind ? "" : formatDuration(since(situation.at, now));
