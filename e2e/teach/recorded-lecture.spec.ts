@@ -176,6 +176,10 @@ test("the crash fills the ballot table slide by slide, and the graph stands stil
     await expect(verdicts.getByRole("definition").first()).toContainText(verdict);
     expect([await count("for itself"), await count("for host-2")], says).toEqual([stood, voted]);
     expect(await page.locator("#graph").boundingBox(), says).toEqual(graph);
+    const isWon = says === "is elected leader";
+    await expect(page.locator(".spoken-votes")).toHaveText(isWon ? /voted for host-2\.$/ : "");
+    const spoken = await page.locator("body").ariaSnapshot();
+    expect(/host-2 (leads|became|is elected)/.test(spoken), spoken).toBe(isWon);
     if (says.endsWith("again?")) expect(await axeFinds(page)).toEqual([]);
   }
 

@@ -4,6 +4,7 @@ import type { GraphModel } from "#viewer/app/graph/index.ts";
 import { useStartButton } from "#workbench/app/clicker/index.ts";
 import { readAddress } from "#workbench/app/browser/index.ts";
 import type { Actions, AppStore } from "#workbench/app/store/index.ts";
+import { spokenNews } from "#workbench/app/store/spoken.ts";
 import { describeVoters } from "#workbench/app/summary/win-summary.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 import { ErrorMessage } from "#workbench/app/ui/ErrorMessage.tsx";
@@ -118,7 +119,7 @@ function PageContent({ graph }: Pick<AppProps, "graph">) {
 
 /** What a screen reader is told. It is apart, so that news doesn't render the whole page again. */
 function Announcement() {
-  const announcement = useAppStore((state) => state.announcement);
+  const announcement = useAppStore(spokenNews);
   const voters = useAppStore(describeVoters);
   return (
     <>

@@ -31,7 +31,8 @@ export const SLICE_MS = 20;
 /** A teacher waits until nothing has changed for longer than any timeout, but not for ever. */
 const WAIT = { firstMs: 5_000, calmMs: 7_000, mostMs: 25_000 };
 
-export function startDemo(seed: number) {
+/** A browser whose clock `isCoarse` counts whole milliseconds, so that frames share an instant. */
+export function startDemo(seed: number, isCoarse = false) {
   let world = worldWithLeader(demoSetup({ nodes: 5, seed, chaos: false }));
   const begin = world.now;
   const truth = new Truth(world);
@@ -64,7 +65,7 @@ export function startDemo(seed: number) {
       const message = written.shift();
       const record = eventLog.next;
       // A browser reads the frames of one slice about a tenth of a millisecond apart.
-      const at = instant(ms + n / 10);
+      const at = instant(ms + (isCoarse ? Math.floor(n / 10) : n / 10));
       inbox.onFrame({ at, wire });
       frames.push({ at, wire });
       if (message?.type === "event" && message.id) truth.packets.set(record, message.id);
@@ -101,7 +102,13 @@ export function startDemo(seed: number) {
     }
   };
 
+  const waitForCommit = (): void => {
+    const committed = (): number => Math.max(...world.hosts.map(({ raft }) => raft.commitIndex));
+    const [before, until] = [committed(), ms + WAIT.mostMs];
+    for (let at = ms; at < until && committed() <= before; at += SLICE_MS) run(SLICE_MS);
+  };
+
   deliver([messages.initialState(world, EPOCH)]);
   run(WAIT.firstMs);
-  return { watcher, truth, frames, controls, run, waitForCalm, look };
+  return { watcher, truth, frames, controls, run, waitForCalm, waitForCommit, look };
 }

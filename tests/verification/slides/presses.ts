@@ -1,6 +1,7 @@
 /**
  * Presses the demo's buttons. A press is written as its command: `crash`, `freeze:node-2`,
  * `cut-link:node-1:node-3` or `retry:4`. With a `+` in front, it doesn't wait for the cluster to calm.
+ * With a `^`, it waits only for the next commit, such as a new leader's first.
  */
 import { randomFrom } from "#viewer/core/base/index.ts";
 import { canRetry, requestsOf } from "#viewer/core/clients/index.ts";
@@ -10,8 +11,8 @@ import { type PlayedDemo, SLICE_MS, startDemo } from "./played-demo.ts";
 /** Each press comes after a pause of up to a second. */
 const PAUSE_SLICES = 50;
 
-export function pressAll(seed: number, presses: readonly string[]): PlayedDemo {
-  const demo = startDemo(seed);
+export function pressAll(seed: number, presses: readonly string[], isCoarse = false): PlayedDemo {
+  const demo = startDemo(seed, isCoarse);
   const random = randomFrom(seed);
   for (const [n, each] of presses.entries()) press(demo, each, n === 0, random);
   return finish(demo, presses);
@@ -40,10 +41,11 @@ export function pressAtRandom(seed: number, count: number) {
 }
 
 function press(demo: PlayedDemo, text: string, isCalm: boolean, random: () => number): void {
-  if (!isCalm && !text.startsWith("+")) demo.waitForCalm();
+  if (text.startsWith("^")) demo.waitForCommit();
+  else if (!isCalm && !text.startsWith("+")) demo.waitForCalm();
   demo.run(Math.floor(random() * PAUSE_SLICES) * SLICE_MS);
 
-  const [action = "", member, peer] = text.replace("+", "").split(":");
+  const [action = "", member, peer] = text.replace(/^[+^]/, "").split(":");
   const subject = action.startsWith("retry")
     ? { request: Number(member) }
     : { ...(member && { member }), ...(peer && { peer }) };

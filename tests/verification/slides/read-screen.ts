@@ -1,14 +1,25 @@
 /** Reads slides from the composed scene, the log's cells and the clients' requests. */
+import { memoizeWeak } from "#viewer/core/base/index.ts";
 import { requestsOf } from "#viewer/core/clients/index.ts";
 import type { StepArrow } from "#viewer/core/picture/arrows/index.ts";
 import { createLayout } from "#viewer/core/picture/layout/index.ts";
-import { INITIAL_CAMERA, createSceneComposer, layOut } from "#viewer/core/picture/scene/index.ts";
+import {
+  INITIAL_CAMERA,
+  type PictureInput,
+  createSceneComposer,
+  layOut,
+} from "#viewer/core/picture/scene/index.ts";
+import { composeTimers } from "#viewer/core/picture/scene/compose-timers.ts";
 import { NODE_STATUSES } from "#viewer/core/picture/theme/index.ts";
-import { momentOf } from "#workbench/app/graph/moment.ts";
+import { SessionPicture } from "#workbench/app/graph/session-picture.ts";
+import { lineWithCause } from "#workbench/app/incidents/alarms/use-explained-line.ts";
 import { logInView } from "#workbench/app/replicated-log/log-in-view.ts";
-import type { SlowMotion } from "#workbench/app/store/index.ts";
+import type { AppState, SlowMotion } from "#workbench/app/store/index.ts";
 import { reportsInView } from "#workbench/app/store/slide-in-view.ts";
+import { speaksOfState, spokenNews } from "#workbench/app/store/spoken.ts";
+import { describeVoters } from "#workbench/app/summary/win-summary.ts";
 import { memberNames } from "#workbench/app/ui/session-history.ts";
+import { connectionOf } from "#workbench/app/ui/status/index.ts";
 import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   type Question,
@@ -21,15 +32,17 @@ import type { Arrow, Member, Row, Slide } from "./screen.ts";
 
 export type Page = ReturnType<typeof fakePage>;
 
+const pictureOf = memoizeWeak(({ live }: Page) => new SessionPicture(live, () => false));
+
 function slideOf(page: Page, slowMotion: SlowMotion, asked?: Question): Slide {
   const state = { ...page.store.getState(), slowMotion };
   const nameOf = memberNames(page.live, state.cluster);
   const step = slowMotion.replay.steps[slowMotion.step]!;
-  const moment = momentOf(state);
+  const moment = pictureOf(page).show(state, false);
   const layout = createLayout();
   layOut(layout, moment);
 
-  const { scene } = createSceneComposer(page.eventLog)({
+  const picture: PictureInput = {
     ...moment,
     layout,
     camera: INITIAL_CAMERA,
@@ -39,8 +52,13 @@ function slideOf(page: Page, slowMotion: SlowMotion, asked?: Question): Slide {
     hovered: undefined,
     hiddenKinds: new Set(),
     reducedMotion: true,
+    greyed: false,
     isPaused: true,
-  });
+    standsStill: true,
+    hasTimers: moment.timers?.hasRings ?? false,
+  };
+  const { scene } = createSceneComposer(page.eventLog)(picture);
+  const timers = moment.timers ? composeTimers(scene, picture, moment.timers).rings : [];
 
   const log = logInView(state);
   const rows = log?.type === "cells" ? log.rows : [];
@@ -56,6 +74,9 @@ function slideOf(page: Page, slowMotion: SlowMotion, asked?: Question): Slide {
       term: scene.labels.find(({ node }) => node === i)?.term,
       value: scene.values.get(i)?.text?.replace(/^x? ?= ?/, "x = "),
       ring: ring && { ...ring.votes, voters: ring.votes.voters, isOfEntry: ring.isOfEntry, tally },
+      timer: timers.find((each) => each.uuid === uuid)?.share,
+      votedFor: scene.votes.get(i)?.text.replace("voted for ", ""),
+      side: moment.partition?.sides.findIndex((side) => side.members.includes(uuid)),
       cells: (row?.cells ?? []).map(({ first, last, state: look, term, name, ...cell }) => {
         const hasMark = cell.isCommitIndex === true;
         return { first, last, state: look, term, origin: cell.entry?.term, name, hasMark };
@@ -90,6 +111,7 @@ function slideOf(page: Page, slowMotion: SlowMotion, asked?: Question): Slide {
 
   return {
     sentence,
+    spoken: readSpoken(state),
     members: members.toSorted((a, b) => a.name.localeCompare(b.name)),
     arrows,
     table,
@@ -101,6 +123,15 @@ function slideOf(page: Page, slowMotion: SlowMotion, asked?: Question): Slide {
       whose: subjectsOf(asked).map(nameOf),
     },
   };
+}
+
+/** The page's live regions. */
+function readSpoken(state: AppState): readonly string[] {
+  const now = state.session!.playheadTime();
+  const line = speaksOfState(state) && lineWithCause(state, now, connectionOf(state, now));
+  return [spokenNews(state), describeVoters(state), line ? line.spokenHeadline : ""].filter(
+    Boolean,
+  );
 }
 
 function subjectsOf(question: Question): readonly string[] {

@@ -13,6 +13,7 @@ const USAGE = `Usage: npm run verify -- slides [OPTIONS]
   --length N        press every sequence of up to N of the five buttons (default: 4)
   --runs N          runs of eight random presses, with the menus and in haste (default: 200)
   --presses LIST    play only these, such as "write,+crash,freeze:node-2"
+  --coarse          with those, let the frames of one millisecond share an instant
   --out FILE        save the recording of those presses
   --recording FILE  judge only this recording
   --examples N      print so many examples of each kind of fault (default: 1)
@@ -25,6 +26,7 @@ const OPTIONS = {
   length: { type: "string", default: "4" },
   runs: { type: "string", default: "200" },
   presses: { type: "string" },
+  coarse: { type: "boolean" },
   out: { type: "string" },
   recording: { type: "string" },
   examples: { type: "string", default: "1" },
@@ -35,6 +37,8 @@ const OPTIONS = {
 } as const;
 
 const RANDOM_PRESSES = 8;
+/** Both leaders of a split get a write, when the old one's is already doomed. */
+const TWO_WRITES = ["split", "^write"];
 const workers = new Workers(runTrial);
 
 interface Part {
@@ -47,7 +51,7 @@ interface Part {
 /** Returns the exit code: 1 if a law is broken that must hold, or a count is not the committed one. */
 export async function main(args: readonly string[], { ownUrl: bundle }: Launcher): Promise<number> {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
-  const { presses, out, recording, show, compare, update, help } = values;
+  const { presses, coarse: isCoarse, out, recording, show, compare, update, help } = values;
   const [seed, length, runs] = [Number(values.seed), Number(values.length), Number(values.runs)];
   if (help || ![seed, length, runs].every(Number.isInteger)) {
     console.log(USAGE);
@@ -60,18 +64,22 @@ export async function main(args: readonly string[], { ownUrl: bundle }: Launcher
     seed: seed + n,
     count: RANDOM_PRESSES,
   }));
+  const doomed = random
+    .slice(0, Math.ceil(runs / 4))
+    .map((run) => ({ seed: run.seed, presses: TWO_WRITES, isCoarse: true }));
   const others = listRecordings().map((file) => ({ recording: file }));
 
   const whole: readonly Part[] = [
     { name: `${seed} --length ${length}`, verdicts: () => pressEvery(bundle, seed, length) },
     { name: `${seed} --runs ${runs}`, verdicts: of(random) },
+    { name: `${seed} --presses "${TWO_WRITES.join()}" --coarse`, verdicts: of(doomed) },
     { name: "the recorded lecture", verdicts: of([{ recording: LECTURE }]) },
     { name: "other recordings", verdicts: of(others), mayBreak: true },
   ];
   const chosen: readonly Part[] = [
     ...(presses === undefined
       ? []
-      : [{ name: presses, verdicts: of([{ seed, presses: presses.split(","), out }]) }]),
+      : [{ name: presses, verdicts: of([{ seed, presses: presses.split(","), isCoarse, out }]) }]),
     ...(recording === undefined ? [] : [{ name: recording, verdicts: of([{ recording }]) }]),
   ];
 

@@ -12,9 +12,11 @@ import {
   markOf,
   named,
 } from "./screen.ts";
+import { TIME_LAWS } from "./time-laws.ts";
 
 export const SCREEN_LAWS: Readonly<Record<string, Law>> = {
   ...BALLOT_LAWS,
+  ...TIME_LAWS,
 
   /** An entry that is drawn as committed is drawn on a majority, counting the unknown logs. */
   *majority(slide) {

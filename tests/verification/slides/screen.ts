@@ -27,6 +27,11 @@ export interface Member {
   readonly term: number | undefined;
   readonly value: string | undefined;
   readonly ring: Ring | undefined;
+  /** The part of its election timer's ring that is left, from 0 to 1. */
+  readonly timer: number | undefined;
+  readonly votedFor: string | undefined;
+  /** Its side of a drawn split. */
+  readonly side: number | undefined;
   readonly cells: readonly Cell[];
   /** Its log is drawn as last seen, although it may be running. */
   readonly isUnsure: boolean;
@@ -78,6 +83,8 @@ interface AskedAbout {
 
 export interface Slide {
   readonly sentence: string;
+  /** What a screen reader is told beside the sentence. */
+  readonly spoken: readonly string[];
   readonly members: readonly Member[];
   readonly arrows: readonly Arrow[];
   readonly table: readonly Row[];

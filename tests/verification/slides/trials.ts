@@ -15,6 +15,7 @@ export type Trial =
   | {
       readonly seed: number;
       readonly presses: readonly string[];
+      readonly isCoarse?: boolean | undefined;
       readonly out?: string | undefined;
     }
   | { readonly seed: number; readonly count: number }
@@ -31,7 +32,12 @@ export const LECTURE = join(ROOT, "src/workbench/app/slow-motion/pfsd-lecture.nd
 
 /** Our other recordings of pfsd, of etcd and of the demo. */
 export function listRecordings(): readonly string[] {
-  return ["public/recordings", "tests/fixtures/lectures", "bench"].flatMap((folder) =>
+  return [
+    "public/recordings",
+    "tests/fixtures/lectures",
+    "tests/fixtures/pfsd-class",
+    "bench",
+  ].flatMap((folder) =>
     readdirSync(join(ROOT, folder))
       .filter((name) => /\.ndjson(\.gz)?$/.test(name))
       .map((name) => join(ROOT, folder, name)),
@@ -55,8 +61,8 @@ export function runTrial(trial: Trial): Outcome {
     return judgeDemo(demo, trial.seed, presses);
   }
 
-  const { seed, presses, out } = trial;
-  const demo = pressAll(seed, presses);
+  const { seed, presses, isCoarse, out } = trial;
+  const demo = pressAll(seed, presses, isCoarse);
   if (out !== undefined) writeFileSync(out, recordingOf(demo.frames));
   return judgeDemo(demo, seed, presses);
 }

@@ -8,7 +8,10 @@ import { instant } from "#viewer/core/base/index.ts";
 import { statusOf } from "#viewer/core/cluster/index.ts";
 import { createLayout } from "#viewer/core/picture/layout/index.ts";
 import { layOut } from "#viewer/core/picture/scene/index.ts";
-import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import {
+  type ReplayStep,
+  timersOfStep,
+} from "#workbench/core/history/tell/election-replay/index.ts";
 import { findQuestions } from "#workbench/core/history/tell/questions/index.ts";
 import { readAddress } from "../browser/index.ts";
 import { momentOf } from "../graph/moment.ts";
@@ -186,12 +189,13 @@ test("no ring refills between the crash and the votes", () => {
   const shares = chapterOf("A crash")
     .slice(0, 4)
     .map((screen) => {
-      const { cluster, at, race, timers = whole.live.timers } = stepOf(screen);
+      const { cluster, at, race } = stepOf(screen);
+      const timers = timersOfStep(screen.replay.steps, screen.step, whole.live.timers!);
       const followers = [...cluster.nodes.values()].filter(({ commonName }) =>
         /[245]/.test(commonName),
       );
       return followers.map((node) => {
-        const { endsAt = NaN, timeoutMs = NaN } = timers?.timerAt(node, cluster, at) ?? {};
+        const { endsAt = NaN, timeoutMs = NaN } = timers.timerAt(node, cluster, at) ?? {};
         return (race?.timers.get(node.uuid)?.leftMs ?? endsAt - at) / timeoutMs;
       });
     });

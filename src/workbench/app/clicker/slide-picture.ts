@@ -1,7 +1,7 @@
 /** Gives a step the words of its slide, and leaves out the parts that the slide doesn't show. */
 import type { Cluster, ClusterNode } from "#viewer/core/cluster/index.ts";
 import type { EventLog } from "#viewer/core/event-log/index.ts";
-import type { StepMessage } from "#viewer/core/picture/overlays/index.ts";
+import type { ShownTimers, StepMessage } from "#viewer/core/picture/overlays/index.ts";
 import type {
   ReplayStep,
   SlidePart,
@@ -9,7 +9,13 @@ import type {
 } from "#workbench/core/history/tell/election-replay/index.ts";
 import type { Session } from "../store/index.ts";
 import type { Chapter, Part, Slide } from "./chapters.ts";
-import { NO_RINGS, ROOM_FOR_RINGS, timersAfterRace } from "./slide-timers.ts";
+
+const NO_RINGS: ShownTimers = {
+  hasRings: false,
+  isWaiting: () => false,
+  timerAt: () => undefined,
+  heartbeatAt: () => undefined,
+};
 
 export interface ScriptedStep {
   readonly slide: Slide;
@@ -23,7 +29,7 @@ export function drawSlides(
 ): readonly ReplayStep[] {
   // Rings make the members smaller, so a chapter has room for them on all of its slides or on none.
   const hasRings = chapter.slides.some(({ shows = chapter.shows }) => shows.includes("timers"));
-  const withoutTimers = hasRings ? ROOM_FOR_RINGS : NO_RINGS;
+  const withoutTimers = { ...NO_RINGS, hasRings };
 
   return scripted.map(({ slide, step }, index): ReplayStep => {
     const {
@@ -32,8 +38,6 @@ export function drawSlides(
       asked,
     } = slide;
     const earlier = scripted.slice(0, index).map((each) => each.step);
-    const race = earlier.find((each) => each.race !== undefined);
-    const timers = shows.includes("timers") ? race && timersAfterRace(race) : withoutTimers;
 
     return {
       ...step,
@@ -45,7 +49,7 @@ export function drawSlides(
       keepsSize: true,
       leavesOut: listLeftOut(step, shows),
       ...(asked !== undefined && { asked: asked[1] }),
-      ...(timers && { timers }),
+      ...(!shows.includes("timers") && { timers: withoutTimers }),
       ...(shows.includes("heartbeats") && { messages: findHeartbeats(session.fullEventLog, step) }),
       ...(step.write && { write: withOneTermEach(step.write) }),
       ...(step.write && !shows.includes("copies") && { tallies: [] }),

@@ -1,5 +1,6 @@
 /** Turns the store's state into what the graph shows of one session, frame by frame. */
 import type { Shown } from "#viewer/core/picture/scene/index.ts";
+import { timersOfStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import { Drawing, shareDrawing } from "../store/drawing.ts";
 import { type AppState, type Session, ongoingProblems, stepInView } from "../store/index.ts";
 import { drawnMomentOf } from "./moment.ts";
@@ -40,7 +41,7 @@ export class SessionPicture {
       selectedLink: state.demo && !moment.step ? state.selectedLink?.ends : undefined,
       isDemo: state.demo !== undefined,
       hiddenKinds: state.hiddenKinds,
-      timers: step?.timers ?? this.session.timers,
+      timers: step?.timers ?? this.#findTimers(state),
     };
   }
 
@@ -53,5 +54,11 @@ export class SessionPicture {
   /** Whether the ongoing problems have changed since the last frame. */
   haveProblemsChanged(state: AppState): boolean {
     return ongoingProblems(state) !== this.#problems;
+  }
+
+  #findTimers({ slowMotion }: AppState): Shown["timers"] {
+    const { timers } = this.session;
+    if (timers === undefined || slowMotion === undefined) return timers;
+    return timersOfStep(slowMotion.replay.steps, slowMotion.step, timers);
   }
 }

@@ -267,6 +267,12 @@ class PastPlayhead extends ClockPlayhead {
   #announceLeaders(): void {
     const { eventLog } = this.#past;
     const { next } = eventLog;
+    // After a move backwards, the last news is yet to happen.
+    if (next < this.#announcedUntil) {
+      this.#announcer.say("");
+      this.#store.getState().announce("");
+    }
+
     for (let seq = Math.max(this.#announcedUntil, next - ANNOUNCED_RECORDS); seq < next; seq += 1) {
       const note = eventLog.noteAt(seq);
       if (note?.type !== "change" || note.sentence === "") continue;

@@ -7,6 +7,7 @@ import {
   cutOfElectionStep,
   instantOfStep,
   slideAt,
+  withSentOnly,
 } from "#workbench/core/history/tell/slide/index.ts";
 import type { LogView } from "#workbench/core/stream/replicated-log/index.ts";
 import type { AppState } from "./app-store.ts";
@@ -52,5 +53,8 @@ function drawElectionStep(session: Session, step: ReplayStep): StepSlide {
   const source = new SlideSource(journal, history);
   const { cluster, logs } = slideAt(cutOfElectionStep(step, source), source);
   const members = new Map([...view.members, ...logs.members]);
-  return { reports: cluster, view: { ...view, ...logs, members } };
+  return {
+    reports: cluster,
+    view: { ...view, ...withSentOnly({ ...logs, members }, step.messages) },
+  };
 }

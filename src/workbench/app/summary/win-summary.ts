@@ -2,7 +2,8 @@
 import { compareNames } from "#viewer/core/base/index.ts";
 import { isLearner, majorityOf } from "#viewer/core/cluster/index.ts";
 import { losersText, namesText } from "#workbench/core/history/detect/incidents/index.ts";
-import type { AppState } from "../store/index.ts";
+import { findStancesOfStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import { type AppState, stepInView } from "../store/index.ts";
 import { votesInView } from "../store/votes-in-view.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { summaryText as text } from "./summary.text.ts";
@@ -32,11 +33,14 @@ export function describeLosers(state: AppState, winner: string): string {
   return losersText(rivals.get(winner) ?? [], stances.votes, nameOf);
 }
 
-/** Such as “c and d voted for b.” It is empty unless a leader has just won. */
+/** Such as “c and d voted for b.” It is empty unless a leader has just won, or wins in the step. */
 export function describeVoters(state: AppState): string {
-  const { stances, winners } = votesInView(state);
-  const winner = winners.at(-1);
-  const names = stances.votes
+  const step = stepInView(state);
+  const winner = step
+    ? step.changes.find(({ status }) => status === "leader")?.node
+    : votesInView(state).winners.at(-1);
+  const { votes } = step ? findStancesOfStep(step) : votesInView(state).stances;
+  const names = votes
     .filter(({ candidate }) => candidate === winner)
     .map(({ voter }) => shortLabel(state.cluster, voter));
   if (winner === undefined || names.length === 0) return "";

@@ -8,6 +8,8 @@ export interface ShownStep {
   readonly kind: "role" | "requests" | "answer" | "message" | "write" | "gap";
   /** Set if the step follows an entry of the replicated log. */
   readonly write?: { readonly entry: { readonly index: number; readonly term: number } };
+  /** The instant that a folded step draws. Of several failed rounds, that is the last one's end. */
+  readonly picturedAt?: Instant;
   /** The member whose election timer runs out in this step. */
   readonly timedOut?: string;
   /** Set if that timer is said to be the first: the timers that ran beside it, as far as known. */

@@ -49,7 +49,7 @@ export function composeTimers(
   timers: ShownTimers,
 ): ComposedTimers {
   const { cluster, layout, step, greyed, isLastKnown, reducedMotion } = picture;
-  const at = step?.at ?? picture.held?.at ?? picture.at;
+  const at = instantOf(picture);
   const isStepped = reducedMotion && picture.standsStill !== true;
   const rings: SceneTimer[] = [];
   let nextAt = Infinity;
@@ -78,14 +78,22 @@ export function composeTimers(
 
     const size = voteRings.get(i)?.timer ?? ring;
     const place = { ...size, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0 };
-    rings.push({ ...timer, ...place, share, doubt, ...raceOf(uuid, step) });
+    rings.push({ ...timer, ...place, share, doubt, ...raceOf(uuid, step, exact) });
   }
 
   return { rings, nextAt: (step ?? picture.held) === undefined ? nextAt : Infinity };
 }
 
+function instantOf({ step, held, at }: PictureInput): number {
+  return step?.picturedAt ?? step?.at ?? held?.clockAt ?? at;
+}
+
 /** In a race all rings have one scale, and those whose timeouts are known are solid. */
-function raceOf(uuid: string, step: ShownStep | undefined): Partial<SceneTimer> | undefined {
+function raceOf(
+  uuid: string,
+  step: ShownStep | undefined,
+  most: number,
+): Partial<SceneTimer> | undefined {
   if (step?.race === undefined) return undefined;
   const {
     timedOut = "",
@@ -93,7 +101,7 @@ function raceOf(uuid: string, step: ShownStep | undefined): Partial<SceneTimer> 
   } = step;
   const run = (timers.get(timedOut)?.timeoutMs ?? 0) / longestMs;
   const known = timers.get(uuid);
-  return known ? { run, share: known.leftMs / longestMs, doubt: 0 } : { run };
+  return known ? { run, share: Math.min(known.leftMs / longestMs, most), doubt: 0 } : { run };
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Announces alarms and changes of the cluster's state to screen readers. */
 import { useState } from "react";
 import { type Alarm, isUrgent } from "#workbench/core/history/tell/alarms/index.ts";
-import { allProblems } from "../../store/index.ts";
+import { speaksOfState } from "../../store/spoken.ts";
 import { alarmsText } from "./alarms.text.ts";
 import { WholeNames } from "../../ui/controls/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
@@ -11,12 +11,12 @@ import type { StatusLine } from "../../ui/status/index.ts";
 
 export function Announcements({ line }: { line: StatusLine }) {
   const first = useAlarmsNeedingAttention().find((alarm) => !isOver(alarm, line));
-  const hasProblems = useAppStore((state) => allProblems(state).length > 0);
+  const isStateSpoken = useAppStore(speaksOfState);
 
   return (
     <>
-      <StateAnnouncement line={line} isOn={hasProblems} />
-      {first !== undefined && (!hasProblems || isWarning(first)) && (
+      <StateAnnouncement line={line} isOn={isStateSpoken} />
+      {first !== undefined && (!isStateSpoken || isWarning(first)) && (
         <AlarmAnnouncement key={alarmKey(first)} alarm={first} />
       )}
     </>
@@ -46,10 +46,7 @@ function useSpokenText(occasion: string, text: string): string {
   return said.text;
 }
 
-/**
- * Announces the cluster's state whenever that state or its cause changes. It is on only once the
- * source has had problems to report.
- */
+/** Announces the cluster's state whenever that state or its cause changes. */
 function StateAnnouncement({ line, isOn }: { line: StatusLine; isOn: boolean }) {
   const { state, kind, occasion, spokenHeadline, cause, problem, sentence } = line;
   const why = state === "healthy" ? alarmsText.healthy : cause || problem;

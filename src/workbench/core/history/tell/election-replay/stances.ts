@@ -68,11 +68,11 @@ export function findRefused({ nodes }: Cluster, tallies: readonly VoteTally[]): 
 }
 
 /**
- * The stances at a step of slow motion. Reports of votes count only if the step has no tally, since
- * a report may be drawn before the step that tells its vote.
+ * The stances at a step of slow motion. Reports of votes count only at a win without a tally, since
+ * a report may be of the election before, or be drawn before the step that tells its vote.
  */
 export function findStancesOfStep(step: ShownStep & Pick<ReplayStep, "losingVotes">): Stances {
-  const { cluster, tallies, changes, kind, write, losingVotes = [] } = step;
+  const { cluster, tallies, changes, kind, write, losingVotes } = step;
   if (kind === "write" || write !== undefined) return { votes: [], out: [] };
   const { nodes } = cluster;
 
@@ -84,14 +84,15 @@ export function findStancesOfStep(step: ShownStep & Pick<ReplayStep, "losingVote
         vote === "granted" && voter !== candidate ? { voter, candidate, term } : [],
       ),
     );
+  const isWin = losingVotes !== undefined;
   const winners = changes.flatMap(({ node, status }) =>
-    status === "leader" && tallies.length === 0 ? (nodes.get(node) ?? []) : [],
+    isWin && status === "leader" && tallies.length === 0 ? (nodes.get(node) ?? []) : [],
   );
 
   return {
     votes: findVotes(
       cluster,
-      [...losingVotes, ...grants],
+      [...(losingVotes ?? []), ...grants],
       new Set(winners.map(({ raft }) => raft?.term)),
     ),
     out: findRefused(cluster, tallies),

@@ -17,7 +17,7 @@ import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import type { TimerRace, KnownTimer } from "#viewer/core/picture/overlays/index.ts";
 
 /** Two reports may be delayed so differently, as a share of the longest timeout. */
-const JITTER = 0.05;
+export const JITTER = 0.05;
 
 export function withTimerStep(
   replay: ElectionReplay,

@@ -22,7 +22,7 @@ export function withClientReports(
   const told = (node.raft?.lastApplied ?? 0) > mark ? mark : Infinity;
   const requests = findRequests(member, logs).map((seen) => ({
     ...seen,
-    request: asDrawn(seen.request, logs, told),
+    request: asDrawn(seen.request, logs, told, node.raft?.term),
   }));
 
   return { ...node, raft: { ...raft, ...applied }, requests };
@@ -62,8 +62,16 @@ function isHeld({ index = 0, term = 0 }: ClientRequest, { members }: ReplicatedL
   return [...members.values()].some(({ runs }) => termInRuns(runs, index) === term);
 }
 
-/** The request with the fate that these logs show. No client is told "saved" beyond `mark`. */
-function asDrawn(request: ClientRequest, logs: ReplicatedLogs, mark: number): ClientRequest {
+/**
+ * The request with the fate that these logs show. No client is told "saved" beyond `mark`. The member
+ * that was asked is drawn in `ownTerm`.
+ */
+function asDrawn(
+  request: ClientRequest,
+  logs: ReplicatedLogs,
+  mark: number,
+  ownTerm = Infinity,
+): ClientRequest {
   const { answer, outcome, ...asked } = request;
   const { kind, index, term } = asked;
   if (kind !== "write" || index === undefined || term === undefined || logs.members.size === 0) {
@@ -78,7 +86,8 @@ function asDrawn(request: ClientRequest, logs: ReplicatedLogs, mark: number): Cl
   if (winner === term) return { ...asked, ...told, outcome: isOpen ? "committed" : outcome };
   const end = logs.committed.at(-1);
   const isUndecided = end !== undefined && end.last < index && end.term <= term;
-  if (isHeld(request, logs) || (isUndecided && outcome === "lost")) {
+  // Only a later term can take an entry away. Until then, one that no log has is yet to be drawn.
+  if (ownTerm <= term || isHeld(request, logs) || (isUndecided && outcome === "lost")) {
     return { ...asked, ...told, outcome: "uncommitted" };
   }
   return winner !== undefined && isOpen ? { ...request, outcome: "lost" } : request;

@@ -8,5 +8,5 @@ export {
 } from "./consistent-cut.ts";
 export { isAway } from "./drawn-member.ts";
 export { cutOfElectionStep, instantOfStep } from "./election-cut.ts";
-export { type Slide, slideAt } from "./slide.ts";
+export { type Slide, slideAt, withSentOnly } from "./slide.ts";
 export { SlideSource } from "./slide-source.ts";

@@ -7,6 +7,8 @@
  */
 import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { type Cluster, countVoters } from "#viewer/core/cluster/index.ts";
+import type { StepMessage } from "#viewer/core/picture/overlays/index.ts";
+import { isLeaderKind, usualKindOf } from "#viewer/core/protocol/index.ts";
 import {
   type MemberLog,
   type ReplicatedLogs,
@@ -44,6 +46,22 @@ export function slideAt(cut: ConsistentCut, source: SlideSource): Slide {
     cut: { ...cut, positions: new Map(members.map(({ node, position }) => [node.uuid, position])) },
     until: instant(Math.max(cut.moment.at, ...members.map(({ position }) => position.at))),
   };
+}
+
+/** The logs, with entries on their way only to the members that these messages call. */
+export function withSentOnly(
+  logs: ReplicatedLogs,
+  messages: readonly StepMessage[],
+): ReplicatedLogs {
+  const members = new Map(logs.members);
+  for (const [member, log] of members) {
+    const isCalled = messages.some(
+      ({ target, details, isLost }) =>
+        target === member && !isLost && isLeaderKind(usualKindOf(details) ?? ""),
+    );
+    if (!isCalled) members.set(member, { ...log, incomingIndex: 0 });
+  }
+  return { ...logs, members };
 }
 
 /** An entry is committed if a drawn commit index covers it, or if it was before every position. */
