@@ -5,7 +5,7 @@ import {
   isOfAbsentMember,
 } from "#workbench/core/stream/analysis/index.ts";
 import type { Problem } from "#viewer/core/protocol/index.ts";
-import { hasWonAlone } from "../logs/index.ts";
+import { CLOCK_ERROR_MS, hasWonAlone } from "../logs/index.ts";
 import type { Report } from "./report.ts";
 
 interface Beginning {
@@ -71,6 +71,17 @@ function beginningOf(report: Report, leaders: readonly string[]): Beginning {
 
 function outageIn(report: Report): Beginning {
   const { since, isSeen = false } = leaderLossIn(report);
+  // One loss has one time: the members may have complained before they timed out.
+  const { leaderlessMembers: own } = report;
+  if (
+    own &&
+    own.since < own.lostAt &&
+    Math.abs((since ?? 0) - own.lostAt) < CLOCK_ERROR_MS &&
+    !isSeen
+  ) {
+    return { since: own.since, isSeen };
+  }
+
   // A timeout gives only the latest time at which the leader was lost.
   const isLate = ({ members, beganUnseen, from }: Problem): boolean =>
     beganUnseen === true && from >= (since ?? 0) && members[0] === report.leaders.at(-1)?.name;

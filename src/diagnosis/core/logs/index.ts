@@ -53,7 +53,7 @@ export { isAddress, isWildcardAddress } from "./place/members/addresses.ts";
 export { ENDS_TOO_SOON } from "./history/health-doubts.ts";
 export { between, firstFrom, lastBy, leadershipFrom } from "./history/fact-index.ts";
 export { type GroupsHealth, type LogStatus, assessAllGroups, statusAt } from "./causes/status.ts";
-export { NOTICE_MS } from "./read/times.ts";
+export { CLOCK_ERROR_MS, NOTICE_MS } from "./read/times.ts";
 export { findNewerTerm } from "./history/lost-leaders.ts";
 export { hasCauseNear, unexplainedLoss } from "./causes/unexplained.ts";
 export { ReadAhead, type ThreadEvent, type Threads, transferListOf } from "./files/read-ahead.ts";

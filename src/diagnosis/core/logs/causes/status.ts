@@ -149,6 +149,8 @@ interface LeaderlessMembers {
   readonly names: readonly string[];
   /** The time since which none of these members has had a leader. */
   readonly since: number;
+  /** When the last of them logged its loss. Its complaints may date `since` earlier. */
+  readonly lostAt: number;
   /** A log shows the loss of the leader, so the outage did not begin before `since`. */
   readonly isSeen: boolean;
   /** The logs would not show a later win, so the lack of a leader is known only at `since`. */
@@ -190,6 +192,7 @@ function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, ongoing: readon
   return {
     names,
     since,
+    lostAt,
     isProbable: said.length > 0 && said.every(({ sign }) => sign.needsNoLeader),
     isMoment: stuck === undefined && logs.facts.every(({ fact }) => fact.type !== "role"),
     isSole: names.length === 1 && sole !== undefined && sole.lastAt >= lostAt,
