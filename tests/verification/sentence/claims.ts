@@ -19,6 +19,10 @@ export interface Moment {
   readonly candidates: readonly string[];
   /** There has been a cut, and all members that run reach each other again, if only through others. */
   readonly isHealed?: boolean;
+  /** The members that run, and that a leader's heartbeats don't reach. */
+  readonly unreached?: readonly string[];
+  /** The members that get heartbeats, and answer none. Known only where the stream shows arrivals. */
+  readonly hanging?: readonly string[];
   /** Known only of written streams. */
   readonly answers?: {
     /** The voters that owe a candidate an answer to its last request, or owed one and said nothing since. */
@@ -89,6 +93,14 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
   down: {
     words: about("(?:is|are) (?:down|unreachable|cut off)"),
     holds: ({ away }, words) => areIn(away, words),
+  },
+  unreached: {
+    words: new RegExp(`[Nn]o heartbeat reaches (?<who>(?:${NAME}(?:, | or ))*${NAME})`, "g"),
+    holds: ({ unreached = [] }, words) => areIn(unreached, words),
+  },
+  "not answering": {
+    words: about("(?:is|are) not answering the leader"),
+    holds: ({ hanging }, words) => !hanging || areIn(hanging, words),
   },
   back: {
     words: about("(?:is|are) back"),

@@ -44,6 +44,9 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
       replaced: claimants.filter((name) =>
         claimants.some((other) => moment.terms.get(other)! > moment.terms.get(name)!),
       ),
+      unreached: running.filter((name) =>
+        [...claimants, ...lingering].some((leader) => moment.cuts.has(`${leader} ${name}`)),
+      ),
       canCommit: hasKeptCommitting(moment, truth.moments[index - 1]),
       candidates: running.filter((name) => mayBeAsking(name, moment, truth.events)),
     };

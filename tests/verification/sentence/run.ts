@@ -5,6 +5,7 @@ import { CLAIMS } from "./claims.ts";
 import { judge } from "./judge.ts";
 import { lectureTrial } from "./lectured.ts";
 import { overlappingTrial } from "./overlapping.ts";
+import { unreachedTrial } from "./unreached.ts";
 import { writtenTrial } from "./written.ts";
 
 const USAGE = `Usage: npm run verify -- sentence [OPTIONS]
@@ -39,6 +40,7 @@ export function main(args: readonly string[]): number {
   const groups = [
     ["written streams", runs, writtenTrial],
     ["streams with two leaders", Math.ceil(runs / 5), overlappingTrial],
+    ["streams with replies", Math.ceil(runs / 5), unreachedTrial],
     ["lectures", lectures, lectureTrial],
   ] as const;
 

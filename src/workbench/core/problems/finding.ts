@@ -126,7 +126,7 @@ export interface Occurrence extends Particulars {
   readonly startedAt?: number | undefined;
   /** Who claimed to lead for all the time in which a member's reports were missing. */
   readonly ledBy?: readonly string[];
-  /** The silent member is heard, and its own exporter shows that no call arrives. */
+  /** The silent member is heard, and the stream shows that no call arrives. */
   readonly isUnreached?: true;
   /** An earlier address of a silent member, which its leader is likely to call. */
   readonly formerAddress?: string;

@@ -272,9 +272,12 @@ function isUnreached(
   const began = quietSince.at + IN_FLIGHT_MS;
   const runs = lastSign > began || elapsed(quietSince, scan.now) >= REPLICATION_TIMEOUT_MS;
 
-  // The answer to a first call may be reported a moment after it.
   const { calls = [] } = led.exchanges.get(node.uuid) ?? {};
+  return runs && reportsSince.at <= began && !hasMissedCall(calls, began, scan);
+}
+
+/** Whether a call came after `began`. The answer to a first one may be reported a moment after it. */
+export function hasMissedCall(calls: readonly number[], began: number, { now }: Scan): boolean {
   const [first = Infinity, ...later] = calls.filter((at) => at > began);
-  const hasMissedCall = first < scan.now.at - LATE_REPORT_MS || later.length > 1;
-  return runs && reportsSince.at <= began && !hasMissedCall;
+  return first < now.at - LATE_REPORT_MS || later.length > 1;
 }
