@@ -156,7 +156,7 @@ test("keys walk through the cards, and the focus stays when one opens or closes"
   exporter.send(later(1_100), nodechange("update", node(2, "inactive")), later(200));
   await expect(titles(page)).toHaveText([/^No leader/, "Lead handed over"]);
   exporter.send(later(500), nodechange("update", node(3, "leader")), later(200));
-  await expect(titles(page)).toHaveText([/^No leader for \S+ m?s$/, "Lead handed over"]);
+  await expect(titles(page)).toHaveText([/^No leader for \S+ m?s or longer$/, "Lead handed over"]);
   await expect(cardList(page)).toContainText(
     `node-2 went down while it was leader. ${toldWin("node-3")}.`,
   );

@@ -118,7 +118,7 @@ test("the feed: newest first, filtered by kind and node, and it can be paused", 
     await expect(raftglass.sentences.first()).toHaveText("node-5 left the cluster");
     await expect(raftglass.sentences.nth(1)).toHaveText("node-6 joined the cluster as follower");
     await expect(raftglass.sentences.nth(2)).toHaveText(
-      pattern`^${winSource("node-3", { shownBy: "change" })}, [\d.]+ m?s after node-1 went down$`,
+      pattern`^${winSource("node-3", { shownBy: "change" })}(?:, [\d.]+ m?s)? after node-1 went down$`,
     );
   });
 });

@@ -188,10 +188,13 @@ describe("a page that reads more slowly than frames come", () => {
   });
 
   it("times an outage again once it has caught up", () => {
-    const { environment, write, change, told } = fallBehind(8_000, 10_000);
+    const { environment, write, change, callFollowers, told } = fallBehind(8_000, 10_000);
     change("a", "follower");
     environment.overloadedSince = undefined;
-    write(60_000);
+    for (let second = 0; second < 60; second += 1) {
+      write(1_000);
+      callFollowers("b", "heartbeat");
+    }
     change("b", "inactive");
     write(1_000);
     change("a", "leader");

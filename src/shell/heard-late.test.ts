@@ -107,7 +107,7 @@ it("keeps the card of a majority that was lost before a stall, and times it from
   environment.pass(2_000);
   expect(seen()).toMatchObject({
     headline: "No majority for 2.0 s or longer",
-    titles: ["No majority"],
+    titles: ["No majority for 2 s or longer in all"],
   });
 });
 

@@ -209,7 +209,7 @@ describe("an outage goes on through a pause", () => {
     const script = lost().says(30_000, "douglas", "inactive").says(30_000, "elm", "inactive");
     script.says(56_000, "elm", "follower");
     expect(script.wins(56_500, "birch").cards()).toEqual([
-      expect.stringMatching(/^No majority for 26\.0 s: /),
+      expect.stringMatching(/^No majority for 26\.0 s or longer: /),
     ]);
   });
 

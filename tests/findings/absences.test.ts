@@ -58,6 +58,6 @@ it("tells of a frozen leader that wakes and steps down", () => {
   expect(
     cardsAfter([5, "a", "inactive|frozen"], [9, "c", "leader", 2], [20, "a", "follower", 2]),
   ).toEqual([
-    `No leader for 4.0 s: a was frozen while it was leader. ${toldWin("c")}. a woke up, and stepped down for the higher term 2.`,
+    `No leader for 4.0 s or longer: a was frozen while it was leader. ${toldWin("c")}. a woke up, and stepped down for the higher term 2.`,
   ]);
 });

@@ -158,7 +158,9 @@ it("says why nobody can win without a majority", () => {
     answer("c", "b", "granted");
     pass(1_000);
   }
-  expect(aboutVotes()).toEqual(["No majority for …. With 3 of 5 voters down, nobody can win."]);
+  expect(aboutVotes()).toEqual([
+    "No majority for … or longer. With 3 of 5 voters down, nobody can win.",
+  ]);
 });
 
 it("puts too few voters in reach before the refusals of real daemons", { tags: "long" }, () => {
@@ -177,7 +179,7 @@ it("keeps a loser's votes away when the winner dies, until it stands again", () 
   expect(tallies()).toEqual(["3 of 5 votes"]);
   change("update", "b", "inactive");
   pass(2_000);
-  expect([tallies(), sentence()]).toEqual([[], "No leader for …. b went down."]);
+  expect([tallies(), sentence()]).toEqual([[], "No leader for … or longer. b went down."]);
   stand("c");
   answer("d", "c", "granted");
   expect(tallies()).toEqual(["2 of 5 votes"]);

@@ -229,7 +229,7 @@ describe("the cause", () => {
 
     expect(second?.title).toBe("2 of 5 voters down for 3.0 s");
     expect(lost).toEqual({
-      title: "No majority for 12 s",
+      title: "No majority for 12 s or longer",
       sentence: "a (the leader), b and c are down: 2 of 5 voters are up. Nothing can be committed.",
       steps: [
         "0.0 inactive: a, the leader, goes down",

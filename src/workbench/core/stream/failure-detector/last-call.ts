@@ -3,6 +3,7 @@ import type { Instant } from "#viewer/core/base/index.ts";
 import { type ClusterNode, isIsolated } from "#viewer/core/cluster/index.ts";
 import {
   CANDIDATE_INTERVAL_MS,
+  IN_FLIGHT_MS,
   LATE_REPORT_MS,
   originTraits,
 } from "#viewer/core/protocol/index.ts";
@@ -39,7 +40,21 @@ export function findLastCall(node: ClusterNode, evidence: Evidence): Instant | u
 /** Whether a leader's regular calls have gone on until now. */
 export function isOnTime(node: ClusterNode, evidence: Evidence): boolean {
   const calls = datingCallsOf(node, evidence);
-  return calls !== undefined && stateOfCalls(calls, evidence.at) === "on time";
+  const { at } = evidence;
+  return calls !== undefined && stateOfCalls(calls, at) === "on time" && hasMissedNone(calls, at);
+}
+
+/** Whether a leader's messages show that it ran just now, even if they are too few to be regular. */
+export function wasJustHeard(node: ClusterNode, evidence: Evidence): boolean {
+  const { at, contacts } = evidence;
+  const { sentAt = -Infinity, calls } = contacts.of(node.uuid) ?? {};
+  const hasPace = calls !== undefined && (calls.hasHeartbeats || calls.areRegular);
+  return at - sentAt <= IN_FLIGHT_MS || (hasPace && hasMissedNone(calls, at));
+}
+
+/** Stalls of the stream lengthen the interval that is expected, and so would hide a missed call. */
+function hasMissedNone({ until, medianIntervalMs }: Calls, at: Instant): boolean {
+  return at - until < Math.max(IN_FLIGHT_MS, MISSED_CALL_INTERVALS * medianIntervalMs);
 }
 
 /** A leader that is reported as cut off was lost with the cut, however long it has called since. */

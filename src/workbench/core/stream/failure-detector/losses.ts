@@ -18,7 +18,6 @@ import {
   silentSince,
 } from "#viewer/core/cluster/index.ts";
 import {
-  CANDIDATE_INTERVAL_MS,
   LATE_REPORT_MS,
   followsLeader,
   listsLate,
@@ -34,7 +33,7 @@ import {
   wasHeard,
 } from "./evidence.ts";
 import { EVIDENCE_MS } from "./interval-estimator.ts";
-import { findLastCall, hasFallenQuiet, isOnTime, mayOnlyRest } from "./last-call.ts";
+import { findLastCall, hasFallenQuiet, isOnTime, mayOnlyRest, wasJustHeard } from "./last-call.ts";
 
 interface Suspicion {
   readonly uuid: string;
@@ -59,9 +58,13 @@ export class Losses {
     isOwnView: boolean,
   ): InterpretedChange {
     const { cluster } = evidence;
+    const goesDown = parseNodeState(change.node.state ?? "").isInactive;
     const hasTerm = reportsItself(node, cluster) || change.node.raft?.term !== undefined;
     if (hasTerm || change.action === "delete" || !isJudged(cluster)) {
-      return isLeading(node) ? withLastCall(change, node, evidence) : change;
+      if (!isLeading(node)) return change;
+      // A leader with a term reports its own step-down, but never its own death.
+      const dated = withLastCall(change, node, evidence);
+      return goesDown ? withBound(dated, node, evidence) : dated;
     }
 
     if (isLeading(node)) {
@@ -74,7 +77,6 @@ export class Losses {
     if (isSilentLeader(node) && isFollowing(change.node)) {
       return this.#markDemotion(change, node, evidence, isOwnView);
     }
-    const goesDown = parseNodeState(change.node.state ?? "").isInactive;
     return goesDown ? continueSilence(change, node, evidence) : change;
   }
 
@@ -148,25 +150,18 @@ function withLastCall(
   return lastCallAt === undefined ? message : { ...message, lastCallAt };
 }
 
-/**
- * Marks an undated loss as late if the leader may have been gone for long: its calls had stopped, or
- * we have only just come, and never heard it.
- */
+/** Marks an undated loss as late, unless the leader's own messages show that it has only just gone. */
 function withBound(
   change: InterpretedChange,
   node: ClusterNode,
   evidence: Evidence,
 ): InterpretedChange {
-  const { at, cluster, contacts } = evidence;
-  const contact = contacts.of(node.uuid);
   const endsLead = change.node.state !== undefined && !claimsToLead(change.node);
-  const isUndated = change.lastCallAt === undefined && listsLate(cluster.origin);
-  if (!contact || !endsLead || !isUndated) return change;
+  const isUndated = change.lastCallAt === undefined && listsLate(evidence.cluster.origin);
+  if (!endsLead || !isUndated) return change;
 
-  const mayBeOlder = wasHeard(contact)
-    ? hasFallenQuiet(node, evidence)
-    : node.isFirstSight !== false && at - contact.watchedFrom < CANDIDATE_INTERVAL_MS;
-  return mayBeOlder ? { ...change, isLate: true } : change;
+  const isPrompt = wasJustHeard(node, evidence) && !hasFallenQuiet(node, evidence);
+  return isPrompt ? change : { ...change, isLate: true };
 }
 
 /** Dates the report that a member is down. A silent leader that was demoted may have run unheard. */

@@ -4,6 +4,7 @@ import {
   type CountsAssessment,
   withIndirectVotes,
 } from "#viewer/core/cluster/index.ts";
+import { listsLate } from "#viewer/core/protocol/index.ts";
 import {
   type AlarmText,
   type IncidentBase,
@@ -134,8 +135,10 @@ function detector(
       const present = votersOf(members);
       const worst = open !== undefined && open.active <= present.active ? open : present;
       const hasChanged = keyOf(worst) !== keyOf(present);
+      // An exporter that only lists its members misses one some time after it has gone.
+      const isBound = problem.type === "quorum-lost" && listsLate(origin);
       const beganUnseen =
-        open === undefined ? isLate || !isKnown(problem, before) : open.beganUnseen;
+        open === undefined ? isLate || isBound || !isKnown(problem, before) : open.beganUnseen;
 
       open = {
         ...worst,
