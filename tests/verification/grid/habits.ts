@@ -57,6 +57,18 @@ export const OTHER_MINOR = {
   noise: ["writes", "lists resent", "skips inactive", "loses a tenth"],
 };
 
+/** Sizes that are even or large, and names in words or of another protocol. */
+const THIRD_MINOR = {
+  ...MINOR,
+  replies: ["none", "-reply", "Reply", "_response"],
+  spelling: ["words", "camel", "Request", "keepalive"],
+  beat: [100, 300, 750, 1_500],
+  size: [3, 5, 6, 9],
+  noise: ["none", "writes", "lists resent", "skips inactive"],
+};
+
+export const SETS: readonly (typeof MINOR)[] = [MINOR, OTHER_MINOR, THIRD_MINOR];
+
 /** A heartbeat, a request for a vote, and a vote if it isn't named as a reply. */
 export const NAMES: Readonly<Record<string, readonly [string, string, string?]>> = {
   kebab: ["heartbeat", "request-vote"],
@@ -67,6 +79,10 @@ export const NAMES: Readonly<Record<string, readonly [string, string, string?]>>
   ping: ["ping", "vote-request", "vote-granted"],
   upper: ["HEARTBEAT", "REQUEST_VOTE"],
   dotted: ["raft.append", "raft.vote"],
+  words: ["append entries", "request vote"],
+  camel: ["appendEntries", "requestVote"],
+  Request: ["AppendEntriesRequest", "RequestVoteRequest"],
+  keepalive: ["keepalive", "request-vote"],
 };
 
 type OneOfEach<Lists> = {

@@ -7,6 +7,7 @@
 import { hasElection, isOwn } from "./habits.ts";
 import type { Scene } from "./scene.ts";
 import type { Look, Told } from "./watch.ts";
+import { findFalseWords } from "./words.ts";
 
 export interface Mistake {
   readonly mark: "false" | "mute";
@@ -15,7 +16,7 @@ export interface Mistake {
 }
 
 /** Saying little avoids mistakes, so the right answers are counted too. */
-export type Answer = "healthy" | "faulty" | "timed";
+export type Answer = "healthy" | "faulty" | "timed" | "bounded";
 
 export interface Outcome {
   readonly mistakes: readonly Mistake[];
@@ -29,6 +30,8 @@ interface Looks {
   readonly due: Look | undefined;
   readonly last: Look;
 }
+
+const SILENT = /n0 is (?:still )?silent|n0 is not answering|n0 hasn't answered/;
 
 /** The rising times at which the oracle needs a look. */
 export function findLookTimes(scene: Scene): readonly number[] {
@@ -44,8 +47,17 @@ export function judgeScene(scene: Scene, told: Told): Outcome {
   const looks = { sound: lookAt(soundAt(scene)), due: lookAt(dueAt(scene)), last };
 
   const mistimed = findMistimed(scene, told);
-  const found = [...findFalse(scene, looks, told), ...mistimed, ...findMute(scene, looks)];
-  const isTimed = mistimed.length === 0 && told.outages.some(({ bound }) => bound === "");
+  const found = [
+    ...findFalse(scene, looks, told),
+    ...findFalseWords(scene, told).map(([what, text]) => falsely(what, text)),
+    ...mistimed,
+    ...findMute(scene, looks),
+    ...findUnreported(scene, told),
+  ];
+  const isWatched = wonAt > 0 && hasElection(habits);
+  const hasTraffic = habits.traffic !== "none";
+  const hasLength = (wanted: string): boolean =>
+    mistimed.length === 0 && told.outages.some(({ bound }) => bound === wanted);
 
   return {
     mistakes: found.filter(
@@ -54,7 +66,8 @@ export function judgeScene(scene: Scene, told: Told): Outcome {
     answers: {
       healthy: dead.length === 0 ? last.code === 0 : undefined,
       faulty: dead.length > 0 ? last.code === 4 : undefined,
-      timed: wonAt > 0 && hasElection(habits) ? isTimed : undefined,
+      timed: isWatched && hasTraffic ? hasLength("") : undefined,
+      bounded: isWatched && !hasTraffic ? hasLength("or longer") : undefined,
     },
   };
 }
@@ -99,17 +112,21 @@ function falsely(what: string, text: string): Mistake {
   return { mark: "false", what, text };
 }
 
+/** Without traffic nothing shows how late a report is, so even a length that happens to fit is false. */
 function findMistimed(scene: Scene, told: Told): readonly Mistake[] {
-  const { habits, faultAt, wonAt, leader, sent } = scene;
-  if (leader === undefined) return [];
-  const trueMs = hasElection(habits) ? wonAt - faultAt : 0;
-  const unlistedAt = sent.find(({ listed }) => listed["n0"] !== "leader")?.at ?? -Infinity;
-  const leastMs = habits.traffic === "none" ? Math.min(trueMs, wonAt - unlistedAt) : trueMs;
+  const { habits, faultAt, wonAt, endAt } = scene;
+  const hasOutage = hasElection(habits) || habits.story.includes("most");
+  const trueMs = hasOutage ? Math.min(wonAt, endAt) - faultAt : 0;
 
   return told.outages.flatMap(({ ms, bound, text }) => {
-    // A card rounds seconds to one decimal.
-    const slackMs = 2 * habits.beat + (ms < 1_000 ? 0 : 50);
-    const isTooShort = ms < leastMs - slackMs && bound !== "or longer";
+    if (habits.traffic === "none" && bound !== "or longer") {
+      return falsely("an outage that is dated from a report is no lower bound", text);
+    }
+
+    // A card rounds seconds to one decimal, and drops it while the outage lasts.
+    const roundingMs = wonAt === Infinity ? 1_000 : ms < 1_000 ? 0 : 50;
+    const slackMs = 2 * habits.beat + roundingMs;
+    const isTooShort = ms < trueMs - slackMs && bound !== "or longer";
     const isTooLong = ms > trueMs + slackMs && bound !== "or less";
     if (!isTooShort && !isTooLong) return [];
     const what = `an outage is too ${isTooShort ? "short" : "long"}`;
@@ -126,6 +143,15 @@ function findMute({ leader }: Scene, { due, last }: Looks): readonly Mistake[] {
   return namesWinner(due)
     ? []
     : [{ mark: "mute", what: "the winner is named late", text: due.text }];
+}
+
+/** A leader that is listed to the end, and silent beside its successor's heartbeats, needs a card. */
+function findUnreported({ habits, sent, wokeAt }: Scene, { cards }: Told): readonly Mistake[] {
+  const isListed = hasElection(habits) && sent.at(-1)?.listed["n0"] === "leader";
+  const isBack = sent.some((each) => each.at >= wokeAt && "source" in each && each.source === "n0");
+  const hasSuccessor = sent.some((each) => each.kind === "beat" && each.source === "n1");
+  if (!isListed || isBack || !hasSuccessor || cards.some((text) => SILENT.test(text))) return [];
+  return [{ mark: "mute", what: "a listed leader's silence is not told", text: cards.join(" | ") }];
 }
 
 function soundAt({ faultAt, endAt }: Scene): number {

@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { settleScore } from "../faults/score-file.ts";
 import { breaksLimit, printFigures } from "../limits.ts";
 import { findCauses } from "./causes.ts";
-import { type Habits, MINOR, OTHER_MINOR, drawHabits, nameOf } from "./habits.ts";
+import { type Habits, SETS, drawHabits, nameOf } from "./habits.ts";
 import { type Outcome, findLookTimes, judgeScene } from "./oracle.ts";
 import { buildScene } from "./scene.ts";
 import { COMMITTED_SCORE, figuresOf, tallyOf } from "./score.ts";
@@ -13,7 +13,7 @@ const USAGE = `Usage: npm run verify -- grid [OPTIONS]
 
   --seed N     draws the minor habits and all delays (default: 1)
   --draws N    scenes for each combination of the major habits (default: 6)
-  --other      other rates, sizes and names, and habits that make a stream untidy
+  --set N      the minor habits: 2 and 3 have other rates, sizes and names, and untidy streams (default: 1)
   --only TEXT  only scenes whose names have all of these parts, such as "traffic=own,size=3"
   --show       print each scene's stream and what was said of it
   --list       print each scene that is false or mute
@@ -23,7 +23,7 @@ const USAGE = `Usage: npm run verify -- grid [OPTIONS]
 const OPTIONS = {
   seed: { type: "string", default: "1" },
   draws: { type: "string", default: "6" },
-  other: { type: "boolean" },
+  set: { type: "string", default: "1" },
   only: { type: "string", default: "" },
   show: { type: "boolean" },
   list: { type: "boolean" },
@@ -42,16 +42,18 @@ interface Trial extends Outcome {
 /** Returns the exit code: 1 if a limit is broken, or the counts are not the committed ones. */
 export function main(args: readonly string[]): number {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
-  const { other, only, show, list, compare, update, help } = values;
+  const { set, only, show, list, compare, update, help } = values;
   const seed = Number(values.seed);
   const draws = Number(values.draws);
+  const minor = SETS[Number(set) - 1];
+  const isUsual = minor === SETS[0];
   const isScored = compare || update;
-  if (help || !Number.isInteger(seed) || !(draws > 0) || (isScored && only !== "")) {
+  if (help || !minor || !Number.isInteger(seed) || !(draws > 0) || (isScored && only !== "")) {
     console.log(USAGE);
     return help ? 0 : 2;
   }
 
-  const { drawn, possible } = drawHabits(other ? OTHER_MINOR : MINOR, draws, seed);
+  const { drawn, possible } = drawHabits(minor, draws, seed);
   const parts = only.split(",").filter(Boolean);
   const trials = drawn
     .filter((habits) => parts.every((part) => `${nameOf(habits)},`.includes(`${part},`)))
@@ -60,10 +62,10 @@ export function main(args: readonly string[]): number {
   if (list || show) printMistakes(trials);
   printKinds(trials);
   console.log(`Seed ${seed} drew ${trials.length} of ${possible} possible scenes.`);
-  const figures = figuresOf(trials, !other && only === "" && draws >= USUAL_DRAWS);
+  const figures = figuresOf(trials, isUsual && only === "" && draws >= USUAL_DRAWS);
   printFigures(figures);
 
-  const key = `${seed} --draws ${draws}${other ? " --other" : ""}`;
+  const key = `${seed} --draws ${draws}${isUsual ? "" : ` --set ${set}`}`;
   const isSettled =
     !isScored || settleScore(COMMITTED_SCORE, { [key]: tallyOf(trials) }, update === true);
   return isSettled && !figures.some(breaksLimit) ? 0 : 1;

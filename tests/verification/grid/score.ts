@@ -9,16 +9,19 @@ type Tally = Readonly<Record<Mistake["mark"] | Answer, number>>;
 const ANSWERS: Readonly<Record<Answer, { readonly what: string; readonly percent: number }>> = {
   healthy: { what: "sound clusters that are called healthy", percent: 32.1 },
   faulty: { what: "faulty clusters that exit with 4", percent: 66.9 },
-  timed: { what: "watched outages that get their length", percent: 26.9 },
+  timed: { what: "watched outages with traffic that get their length", percent: 39.5 },
+  bounded: { what: "those without traffic that get a lower bound", percent: 63 },
 };
 
 export const COMMITTED_SCORE = {
   file: new URL("score.json", import.meta.url),
-  totals: (["false", "mute", "healthy", "faulty", "timed"] as const).map((name): Total<Tally> => ({
-    name,
-    isMoreBetter: name in ANSWERS,
-    of: (tallies) => tallies.reduce((sum, tally) => sum + tally[name], 0),
-  })),
+  totals: (["false", "mute", "healthy", "faulty", "timed", "bounded"] as const).map(
+    (name): Total<Tally> => ({
+      name,
+      isMoreBetter: name in ANSWERS,
+      of: (tallies) => tallies.reduce((sum, tally) => sum + tally[name], 0),
+    }),
+  ),
 };
 
 /** A scene counts once, by its worst mistake. */
@@ -34,6 +37,7 @@ export function tallyOf(outcomes: readonly Outcome[]): Tally {
     healthy: given("healthy"),
     faulty: given("faulty"),
     timed: given("timed"),
+    bounded: given("bounded"),
   };
 }
 

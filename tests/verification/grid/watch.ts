@@ -1,9 +1,14 @@
 /** Collects what Raftglass says of a stream. No other file of the grid uses the product's rules. */
 import { instant } from "#viewer/core/base/index.ts";
 import { AlarmMonitor } from "#workbench/app/incidents/alarms/alarm-monitor.ts";
+import { lineWithCause } from "#workbench/app/incidents/alarms/use-explained-line.ts";
+import { sessionHistory } from "#workbench/app/store/index.ts";
+import { SentenceTeller } from "#workbench/app/summary/sentence-teller.ts";
+import { wordsOf } from "#workbench/app/summary/wordings.ts";
+import { connectionOf } from "#workbench/app/ui/status/index.ts";
 import { shownIn } from "../../support/app/exporter-runs.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
-import { verdictsOf } from "../../support/verdicts.ts";
+import { verdictAt, verdictsOf } from "../../support/verdicts.ts";
 import type { Frame } from "./wire.ts";
 
 /** What a viewer is told at one instant. */
@@ -22,17 +27,21 @@ export interface Told {
   readonly looks: readonly Look[];
   /** When it said "Two leaders", by an alarm or on a card that stays. */
   readonly twoLeaders: readonly { readonly at: number; readonly text: string }[];
-  /** The times without a leader that are over. */
+  /** The times without a leader or a majority, on the last cards. */
   readonly outages: readonly {
     readonly ms: number;
     readonly bound: string;
     readonly text: string;
   }[];
-  /** Only for `--show`. */
   readonly cards: readonly string[];
+  /** Each card, step of a card and sentence that the page has had, and when it first did. */
+  readonly said: ReadonlyMap<string, number>;
+  /** What `status` says at the end if the exporter writes `down` for `inactive`. */
+  readonly withUnknownState: string;
 }
 
-const OUTAGE = /^No (?:working )?leader[^:]*? for ([\d.]+)\s(ms|s)(?: (or longer|or less))?/;
+const OUTAGE =
+  /^No (?:(?:working )?leader|majority)[^:]*? for ([\d.]+)\s(ms|s)(?: (or longer|or less))?/;
 
 /** Shows the frames to `status` and to a live page, and looks at both at each of the rising times. */
 export function watch(frames: readonly Frame[], times: readonly number[]): Told {
@@ -41,6 +50,8 @@ export function watch(frames: readonly Frame[], times: readonly number[]): Told 
   const page = fakePage(undefined, 16_384);
   const monitor = new AlarmMonitor(page.store);
   const twoLeaders: Told["twoLeaders"][number][] = [];
+  const readPage = createReader(page);
+  const said = new Map<string, number>();
   let next = 0;
   let now = 0;
 
@@ -55,6 +66,7 @@ export function watch(frames: readonly Frame[], times: readonly number[]): Told 
       monitor.check();
       const alarm = monitor.get().active.find(({ type }) => type === "two-leaders");
       if (alarm) twoLeaders.push({ at: alarm.begin, text: "the alarm “Two leaders”" });
+      for (const text of readPage()) if (!said.has(text)) said.set(text, now);
     }
 
     const { leaders, code, sentence, answer, report } = verdicts[index] ?? verdicts.at(-1)!;
@@ -72,5 +84,31 @@ export function watch(frames: readonly Frame[], times: readonly number[]): Told 
     return length ? { ms: Number(length) * (unit === "s" ? 1_000 : 1), bound, text } : [];
   });
 
-  return { looks, twoLeaders, outages, cards };
+  const respelt = entries.map((each) => ({
+    ...each,
+    text: each.text.replaceAll("inactive", "down"),
+  }));
+  const isRespelt = frames.some(({ text }) => text.includes("inactive"));
+  const withUnknownState = (isRespelt ? verdictAt(respelt) : verdicts.at(-1))!.sentence;
+
+  return { looks, twoLeaders, outages, cards, said, withUnknownState };
+}
+
+/** Returns a function that reads the sentence after any incident, and the cards if they are new. */
+function createReader(page: ReturnType<typeof fakePage>): () => readonly string[] {
+  const teller = new SentenceTeller();
+  let lastCards: unknown;
+
+  return () => {
+    const { incidents, cards } = sessionHistory(page.live);
+    if (incidents.length === 0) return [];
+    const newCards = cards === lastCards ? [] : shownIn(page).cards;
+    lastCards = cards;
+
+    const state = page.store.getState();
+    const now = page.live.liveTime();
+    const connection = connectionOf(state, now);
+    const sentence = teller.tell(state, now, lineWithCause(state, now, connection), connection);
+    return [wordsOf(sentence), ...newCards.flatMap(({ text, steps }) => [text, ...steps])];
+  };
 }
