@@ -1,31 +1,11 @@
 /** A clicker alone gives a talk that has Raftglass in it. */
-import { fileURLToPath } from "node:url";
 import type { FrameLocator, Page } from "@playwright/test";
-import sirv from "sirv";
+import { deckServer } from "../support/deck.ts";
 import { EmbeddingPage, pageServer } from "../support/embedding-page.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { type Listening, PAGE, SUB_FOLDER, httpServer } from "../support/servers.ts";
+import { type Listening, SUB_FOLDER } from "../support/servers.ts";
 
 declare const window: { answers: boolean[]; keys: string[]; ready: number };
-
-const DECK = fileURLToPath(new URL("../../samples/deck", import.meta.url));
-const REVEAL = fileURLToPath(new URL(".", import.meta.resolve("reveal.js")));
-
-/** A static host with the sample deck, and the two folders that the guide puts beside it. */
-function deckServer(): Promise<Listening> {
-  const deck = sirv(DECK);
-  const beside = new Map([
-    ["reveal", sirv(REVEAL)],
-    ["raftglass", sirv(PAGE)],
-  ]);
-
-  return httpServer((request, response) => {
-    const [, folder = "", rest] = /^\/(\w+)(\/.*)/.exec(request.url ?? "") ?? [];
-    const serve = beside.get(folder);
-    if (serve !== undefined) request.url = rest;
-    (serve ?? deck)(request, response);
-  });
-}
 
 /** Presses the key until the frame in view has no further step. Returns what each step showed. */
 async function stepThrough(page: Page, key: string, shown: () => Promise<string>) {

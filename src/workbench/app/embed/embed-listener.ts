@@ -2,6 +2,7 @@
 import { reportFailure } from "../browser/index.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import { beyondListeners } from "../ui/page/index.ts";
+import { asksAlive } from "./alive.ts";
 import { type RequestId, PROTOCOL, readRequest } from "./embed-request.ts";
 import { type Outcome, performRequest } from "./perform-request.ts";
 import { EmbedReporter } from "./embed-reporter.ts";
@@ -56,7 +57,7 @@ export function listen(
 
   page.addEventListener("message", ({ source, origin: from, data }: MessageEvent<unknown>) => {
     if (source !== parent || !mayGetResponses(embeddingPage(from))) return;
-    const received = readRequest(data);
+    const received = asksAlive(data) ? undefined : readRequest(data);
     if (received === undefined) return;
 
     const { id, about, request } = received;
