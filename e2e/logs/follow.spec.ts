@@ -146,7 +146,23 @@ test.describe("the live link of followed logs", () => {
     await expect(await linksToLines(student)).toHaveCount(0);
     await student.goto(new URL(link).origin);
     await expect(await linksToLines(student)).toHaveCount(0);
+
+    await student.goto(line ?? "");
+    await expect(student.getByRole("alert")).toContainText(
+      "a live link, which only lets you watch",
+    );
     await student.close();
+    await command.stop();
+  });
+
+  test("on loopback, the advice is to add --host to the same command", async ({ page }, info) => {
+    const command = await follow(info, "--host=127.0.0.1");
+    await page.goto(command.page);
+    await copied(page, liveLinkText.copy);
+    await sharePanel(page).getByRole("button", { name: liveLinkText.show }).click();
+    const dialog = page.getByRole("dialog", { name: liveLinkText.title });
+    await expect(dialog).toContainText("the same command, and add --host 0.0.0.0");
+    await expect(dialog).not.toContainText("relay");
     await command.stop();
   });
 

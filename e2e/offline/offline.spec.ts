@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { BrowserContext, Page } from "@playwright/test";
 import { CAPTURE, Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
+import { isStored } from "../support/offline-copy.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { PAGE, SUB_FOLDER, staticServer } from "../support/servers.ts";
 import { source } from "../support/find.ts";
@@ -24,13 +25,6 @@ declare const window: {
   launch?: (launch: Launch) => void;
 };
 
-/** Resolves when the browser has kept everything. */
-async function isStored(page: Page): Promise<void> {
-  await expect
-    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
-    .toBe("activated");
-}
-
 const cacheNames = (page: Page): Promise<readonly string[]> => page.evaluate(() => caches.keys());
 
 async function leaveTheNetwork(context: BrowserContext, command: Command): Promise<void> {
@@ -39,25 +33,24 @@ async function leaveTheNetwork(context: BrowserContext, command: Command): Promi
 }
 
 test("with the network and the server gone it opens simulator, lesson and recording", async ({
-  page,
+  page: first,
   context,
   exporter,
 }) => {
   const address = ["--exporter", `127.0.0.1:${exporter.port}`];
   const command = await Command.start("serve", "--port", "0", ...address);
-  const raftglass = new Raftglass(page, command.page);
-  await raftglass.open();
-  await expect(raftglass.badge).toHaveText("live");
-  await isStored(page);
-  // The page's requests for its server's facts now pass the service worker.
-  await page.reload();
-  await expect(raftglass.badge).toHaveText("live");
-  await raftglass.complete();
+  const watching = new Raftglass(first, command.page);
+  await watching.open();
+  await expect(watching.badge).toHaveText("live");
+  await isStored(first);
   await leaveTheNetwork(context, command);
 
-  await page.reload();
+  // A new tab has no session to go on with.
+  const page = await context.newPage();
+  const raftglass = new Raftglass(page, command.bareAddress);
+  await page.goto(command.bareAddress);
   await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
-  expect(await page.locator("meta[name^=raftglass]").count(), "no exporter is pretended").toBe(0);
+  await expect(page.getByRole("alert")).toHaveCount(0);
   await raftglass.openRecording();
   await expect(raftglass.badge).toContainText("recording");
   await raftglass.tab(pageText.panels.titles.nodes);
@@ -106,6 +99,7 @@ test("files of another build are not kept; the kept ones open when a proxy fails
   isUp = false;
   await page.reload();
   await expect(page.getByRole("heading", { name: pageText.name })).toBeVisible();
+  expect(await page.locator("meta[name^=raftglass]").count(), "no command is pretended").toBe(0);
   expect(await cacheNames(page)).toEqual(expect.arrayContaining([...before]));
   await page.getByRole("button", { name: slowMotionText.sample.title }).click();
   await expect(source(page)).toContainText(slowMotionText.sample.source);

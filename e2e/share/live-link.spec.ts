@@ -113,7 +113,7 @@ test("a relay on loopback has no QR code, and says what to do", async ({
   await expect(page.getByText(text.copiedOwn)).toBeVisible();
 
   await sharePanel(page).getByRole("button", { name: text.show }).click();
-  await expect(dialogOf(page)).toContainText("raftglass relay HOST --host 0.0.0.0");
+  await expect(dialogOf(page)).toContainText("raftglass … --host 0.0.0.0");
   await expect(dialogOf(page).getByRole("img")).toHaveCount(0);
 });
 

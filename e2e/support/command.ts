@@ -101,6 +101,11 @@ export class Command {
     return /ws:\/\/([^\s/]+)/.exec(this.line)?.[1] ?? "";
   }
 
+  /** `SIGSTOP` makes it a slow server, until `SIGCONT`. */
+  signal(signal: NodeJS.Signals): void {
+    this.#child.kill(signal);
+  }
+
   async stop(signal: NodeJS.Signals = "SIGINT"): Promise<Ended> {
     if (this.#child.exitCode === null && this.#child.signalCode === null) this.#child.kill(signal);
     await this.#exited;

@@ -18,6 +18,7 @@ import {
   readAddress,
   readMetaTag,
   readStored,
+  reportFailure,
   setHash,
   showAddress,
   takeLinkToken,
@@ -27,7 +28,9 @@ import {
   withoutAliases,
   writeStored,
 } from "#workbench/app/browser/index.ts";
+import { keepLastAccess } from "#workbench/app/access/last-access.ts";
 import { watchAccess } from "#workbench/app/access/watch-access.ts";
+import { answerAlive } from "#workbench/app/embed/alive.ts";
 import { endSearchWithSource, rereadSequenceSettings } from "#workbench/app/sequence/index.ts";
 import { linkedSample } from "#workbench/app/slow-motion/index.ts";
 import { publishProbe } from "./probe.ts";
@@ -38,7 +41,7 @@ import { setUpPage } from "./set-up-page.ts";
  * Applies what the server or a classroom file wants to open to an empty address. A redirect
  * wouldn't do, because the server can't see a lesson or a run after `#`.
  */
-function completeAddress(savedPlace: string | undefined): void {
+function completeAddress(savedPlace?: string): void {
   const servedQuery = serverFacts().query;
   if (servedQuery !== undefined && window.location.search + window.location.hash === "") {
     showAddress(servedQuery);
@@ -46,17 +49,28 @@ function completeAddress(savedPlace: string | undefined): void {
   if (savedPlace !== undefined) showAddress(withSavedPlace(window.location.href, savedPlace));
 }
 
+/** Opens the files or the cluster of a server that has answered late. */
+function openServed(app: RunningApp): void {
+  completeAddress();
+  if (asksForRecording(readAddress())) {
+    void app.actions.openAddress(window.location.href);
+  } else {
+    app.followVisit();
+  }
+}
+
 /** Creates the store, and opens the source that the page was asked to show. */
 export async function startApp(): Promise<RunningApp> {
   dropPunctuation();
   rereadSequenceSettings();
+  if (window.top !== window && readAddress().isEmbedded) answerAlive();
 
   const savedPlace = readMetaTag("raftglass-classroom");
-  if (savedPlace === undefined) await meetServer(takeLinkToken(), tokenStorage());
+  const hasToken = readAddress().token !== undefined;
+  if (savedPlace === undefined) await meetServer(takeLinkToken(), tokenStorage(), keepLastAccess());
   // The frames of one tab share their storage, so they would take each other's tokens.
   if (window.top === window) keepExporterTokens(exporterTokenStorage);
 
-  const { exporter: servedExporter, isDirect = false } = serverFacts();
   completeAddress(savedPlace);
 
   // A classroom file lies on somebody else's site, where `?url=` or `?host=` has its own meaning.
@@ -72,22 +86,28 @@ export async function startApp(): Promise<RunningApp> {
     asksForRecording(address) ||
     (address.exporter ?? address.run ?? lesson ?? address.exercise) !== undefined;
   const namesServedFile = address.recordings.some((url) => isServedFile(url, document.baseURI));
-  const needsLink = serverAccess.getState().isRefused && (namesServedFile || !namesSource);
+  const needsServer = namesServedFile || !namesSource;
+  const { isRefused, isAwaited } = serverAccess.getState();
+  const needsLink = isRefused && needsServer;
 
   const app = createApp({
     environment: createServedEnvironment(() => !announcesAlarms()),
     preferences: createPreferences(),
     visit: {
       requestedExporter: address.exporter,
-      servedExporter,
-      isDirect,
+      // The server may answer only later.
+      get servedExporter() {
+        return serverFacts().exporter;
+      },
+      isDirect: serverFacts().isDirect === true,
       fetchSite: readMetaTag("raftglass-opened"),
       referrer: document.referrer,
       ownOrigin: window.location.origin,
       approvedUrl: readStored("agreed") ?? undefined,
       isFramed: window.top !== window,
     },
-    showInAddress: (url) => showAddress(withSource(window.location.href, url, servedExporter)),
+    showInAddress: (url) =>
+      showAddress(withSource(window.location.href, url, serverFacts().exporter)),
     rememberApproved: (url) => writeStored("agreed", url),
     readSavedPast: address.isEmbedded
       ? undefined
@@ -99,13 +119,13 @@ export async function startApp(): Promise<RunningApp> {
     },
     capacity: Number(readStored("memory")),
     recording: asksForRecording(address) && !needsLink ? window.location.href : undefined,
-    opensLater: namesSample,
+    opensLater: namesSample || (isAwaited && namesServedFile),
     run: address.run,
     lesson,
     exercise: address.exercise,
     setRunInAddress(text) {
       const { lesson: open, exercise } = app.store.getState();
-      const href = withSource(window.location.href, undefined, servedExporter);
+      const href = withSource(window.location.href, undefined, serverFacts().exporter);
       // In a lesson the address names the step, which already determines the run.
       if (open === undefined) {
         setHash({ run: text, exercise }, href);
@@ -128,6 +148,15 @@ export async function startApp(): Promise<RunningApp> {
   if (savedPlace !== undefined && !hasPlace) void app.actions.openPlayground();
 
   watchAccess(app, needsLink);
+  if (isAwaited) {
+    const open = needsServer ? () => openServed(app) : undefined;
+    import("#workbench/app/access/await-server.ts")
+      .then(({ awaitServer }) =>
+        awaitServer(app, { open, isAskedFor: hasToken || namesServedFile }),
+      )
+      .catch(reportFailure);
+  }
+
   publishProbe(app);
   setUpPage(app);
   // A frame's search is a setting of the page around it, whatever that loads.

@@ -2,7 +2,8 @@
 import { useId, useState } from "react";
 import { useStore } from "zustand";
 import { withoutPunctuation } from "#viewer/core/base/index.ts";
-import { readAddress, readMetaTag } from "../browser/index.ts";
+import { readAddress } from "../browser/index.ts";
+import { serverKind } from "../sources/index.ts";
 import { isUrl } from "#viewer/app/socket/index.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { AddressField, Button } from "../ui/controls/index.ts";
@@ -16,7 +17,7 @@ export function LinkRequest() {
   const { asks } = useStore(linkRequest);
   if (asks === undefined) return null;
 
-  const server = readMetaTag("raftglass-server") === "daemon" ? "daemon" : "command";
+  const server = serverKind() === "daemon" ? "daemon" : "command";
   return (
     <Dialog
       title={text[asks].title}

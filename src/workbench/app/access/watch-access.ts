@@ -37,7 +37,7 @@ export function watchAccess(
     if (isRefused) {
       // A lesson or a recording may be in view, while the live session goes on behind it.
       if (session?.name.type === "live") askAgain();
-    } else if (before.facts === undefined) {
+    } else if (before.facts === undefined || linkRequest.getState().asks === "first") {
       startOver(token);
     } else {
       linkRequest.setState({ asks: undefined });

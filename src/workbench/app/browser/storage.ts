@@ -47,6 +47,8 @@ const STORAGE = {
   /** The tokens of the servers that have served this page, and of the exporters typed in this tab. */
   tokens: "localStorage",
   "tokens.exporters": "sessionStorage",
+  /** What the page's server has told this tab, for a reload at which it doesn't answer. */
+  server: "sessionStorage",
   /**
    * The URL that the viewer last agreed to open in this tab, and the same for the second recording
    * of a side-by-side comparison.

@@ -40,6 +40,11 @@ const HASHED = "assets/";
  * they are removed before caching.
  */
 const WRITTEN_IN = /<meta name="raftglass-[a-z-]+" content="[^"]*" \/>/g;
+/** The cached page remembers only that a command has served it, and says that it is the copy. */
+const OF_COMMAND = '<meta name="raftglass-server" content="command" />';
+const COPY_OF_COMMAND = '<meta name="raftglass-copy" content="command" />';
+/** With this query the page asks its server what to show, which no cache can answer. */
+const FACTS_QUERY = "?facts";
 
 worker.addEventListener("install", (event) => event.waitUntil(cacheAllFiles()));
 worker.addEventListener("activate", (event) => event.waitUntil(deleteOldCaches()));
@@ -49,7 +54,7 @@ worker.addEventListener("fetch", (event) => {
 
   // Only files of this page are served from the cache. WebSockets never come here.
   if (request.method !== "GET" || url.origin !== folder.origin) return;
-  if (!url.pathname.startsWith(folder.pathname)) return;
+  if (!url.pathname.startsWith(folder.pathname) || url.search === FACTS_QUERY) return;
 
   const path = url.pathname.slice(folder.pathname.length) || INDEX;
   if (!Object.hasOwn(FILES, path)) return;
@@ -76,17 +81,20 @@ async function cacheFile(cache: Cache, path: string, hash: string): Promise<void
   const response = await fetch(url, { cache: "no-cache" });
   if (!response.ok) throw new Error(`${path}: HTTP ${response.status}`);
 
-  const body =
-    path === INDEX
-      ? new TextEncoder().encode((await response.text()).replace(WRITTEN_IN, ""))
-      : new Uint8Array(await response.arrayBuffer());
-  if ((await hashOf(body)) !== hash) throw new Error(`${path} is of another build.`);
+  const html = path === INDEX ? await response.text() : undefined;
+  const built =
+    html === undefined
+      ? new Uint8Array(await response.arrayBuffer())
+      : new TextEncoder().encode(html.replace(WRITTEN_IN, ""));
+  if ((await hashOf(built)) !== hash) throw new Error(`${path} is of another build.`);
+
+  const body = html?.replace(WRITTEN_IN, (tag) => (tag === OF_COMMAND ? COPY_OF_COMMAND : ""));
 
   const headers = new Headers(response.headers);
   // The body is already decompressed, so these two headers no longer apply.
   headers.delete("Content-Encoding");
   headers.delete("Content-Length");
-  await cache.put(url, new Response(body, { headers }));
+  await cache.put(url, new Response(body ?? built, { headers }));
 }
 
 async function hashOf(bytes: Uint8Array<ArrayBuffer>): Promise<string> {

@@ -1,7 +1,13 @@
 /** The live link's buttons in the share panel, and the dialog that shows the link to a hall. */
 import { useState } from "react";
-import { readAddress, readMetaTag } from "../browser/index.ts";
-import { serverAccess, serverFacts, takesServerToken, withKeptToken } from "../sources/index.ts";
+import { readAddress } from "../browser/index.ts";
+import {
+  serverAccess,
+  serverFacts,
+  serverKind,
+  takesServerToken,
+  withKeptToken,
+} from "../sources/index.ts";
 import { exportersIn } from "#viewer/app/socket/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { Button } from "../ui/controls/index.ts";
@@ -91,14 +97,14 @@ export function LiveLinkDialog({ onClose }: { onClose: () => void }) {
 
 /** Says how to let other machines in. */
 function HostAdvice({ watched }: { watched: string }) {
-  const isOfCommand = readMetaTag("raftglass-server") === "command" && takesServerToken(watched);
+  const isOfCommand = serverKind() === "command" && takesServerToken(watched);
   const isDemo = useAppStore(({ demo }) => demo !== undefined);
 
   return (
     <>
       <p>{isOfCommand ? text.restart : text.needsRelay}</p>
       <code className="live-link-text" translate="no">
-        {isOfCommand && isDemo ? text.demoCommand : text.command(isOfCommand ? undefined : watched)}
+        {isOfCommand ? text.sameCommand(isDemo) : text.relayCommand(watched)}
       </code>
     </>
   );

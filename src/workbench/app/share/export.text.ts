@@ -117,15 +117,15 @@ export const liveLinkText = {
   whoCanWatch,
   restart:
     "Other devices can’t reach this server, so there is no QR code. If it has a proxy, open the " +
-    "page there. Otherwise, restart it so that it listens on all addresses, as in:",
+    "page there. Otherwise, restart the same command, and add --host 0.0.0.0, as in:",
   needsRelay:
     "Other devices can’t reach this page or its exporter, so there is no QR code. To let them " +
     "watch, serve the page with a relay instead:",
-  demoCommand: "raftglass demo --host 0.0.0.0",
-  command(exporter: string | undefined) {
+  sameCommand: (isDemo: boolean) => `raftglass ${isDemo ? "demo" : "…"} --host 0.0.0.0`,
+  relayCommand(exporter: string) {
     // The relay's own stream has this port by default.
-    const port = exporter?.includes(":10100/") === true ? " --export-port 10200" : "";
-    return `raftglass relay ${exporter ? shellAddress(exporter) : "HOST"} --host 0.0.0.0${port}`;
+    const port = exporter.includes(":10100/") ? " --export-port 10200" : "";
+    return `raftglass relay ${shellAddress(exporter)} --host 0.0.0.0${port}`;
   },
 };
 

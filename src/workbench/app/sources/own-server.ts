@@ -14,12 +14,17 @@ export interface TokenStorage {
 }
 
 interface ServerAccess {
-  /** Undefined on a static host, in the offline copy, and until the server has admitted the page. */
+  /** Undefined on a static host, and until the server has admitted this tab. */
   readonly facts: ServerFacts | undefined;
   readonly token: string | undefined;
   /** The server wants a token that the page doesn't have. */
   readonly isRefused: boolean;
+  /** The page has begun without the server, which has not answered since. */
+  readonly isAwaited: boolean;
 }
+
+/** What a page leaves for the next one in its tab: the facts, and a token that is yet to be tried. */
+export type LastAccess = Partial<Pick<ServerAccess, "facts" | "token">>;
 
 export type Admission = "admitted" | "refused" | "no-answer";
 
@@ -27,10 +32,13 @@ export const serverAccess = createStore<ServerAccess>(() => ({
   facts: undefined,
   token: undefined,
   isRefused: false,
+  isAwaited: false,
 }));
 
 const UNAUTHORIZED = 401;
 const ANSWER_TIMEOUT_MS = 10_000;
+/** Once the page has begun without its server, a slow answer holds nothing up. */
+const AWAITED_TIMEOUT_MS = 120_000;
 /** Any other text is no server's token, and a header might not be able to hold it. */
 const TOKEN_FORM = /^[\w-]{1,128}$/;
 
@@ -43,15 +51,31 @@ export function serverFacts(): ServerFacts {
   return serverAccess.getState().facts ?? {};
 }
 
-/** Asks the server what to show. A wrong token in a link doesn't replace the stored one. */
-export async function meetServer(inLink: string | undefined, stored: TokenStorage): Promise<void> {
-  if (readMetaTag("raftglass-server") === undefined) return;
-  storage = stored;
-  if ((await admitFirstOf(inLink, stored.read())) !== "no-answer" || !isDaemon()) return;
+/** `command` or `daemon`, also in the offline copy; undefined on a static host. */
+export function serverKind(): string | undefined {
+  return readMetaTag("raftglass-server") ?? readMetaTag("raftglass-copy");
+}
 
-  // The daemon has stopped just now. The page waits for it at its own address.
-  const token = validToken(inLink) ?? stored.read();
-  serverAccess.setState({ facts: asSeenByPage({ isOwn: true }), token });
+/**
+ * Asks the server what to show, and goes on with what the tab last knew if it doesn't answer. A
+ * wrong token in a link doesn't replace the stored one.
+ */
+export async function meetServer(
+  inLink: string | undefined,
+  stored: TokenStorage,
+  last: LastAccess,
+): Promise<void> {
+  if (serverKind() === undefined) return;
+  storage = stored;
+  const offered = inLink ?? last.token;
+
+  // The offline copy is shown only after the server has failed to answer.
+  const isCopy = readMetaTag("raftglass-copy") !== undefined;
+  if (!isCopy && (await admitFirstOf(offered, stored.read())) !== "no-answer") return;
+
+  // A daemon is expected back at the page's own address.
+  const facts = isDaemon() ? asSeenByPage({ isOwn: true }) : last.facts;
+  serverAccess.setState({ facts, token: validToken(offered) ?? stored.read(), isAwaited: true });
 }
 
 /** Finds out whether the server has restarted with another token, which another tab may have stored. */
@@ -74,7 +98,7 @@ async function admitFirstOf(
 
   // The viewer may have entered the new link meanwhile.
   if (admission === "refused" && currentToken() === before) {
-    serverAccess.setState({ isRefused: true });
+    serverAccess.setState({ isRefused: true, isAwaited: false });
   }
   return admission;
 }
@@ -82,14 +106,15 @@ async function admitFirstOf(
 /** Asks the server for its facts. If it accepts that token, the page uses it from then on. */
 export async function admitToken(offered: string | undefined): Promise<Admission> {
   const candidate = validToken(offered);
+  const { isAwaited } = serverAccess.getState();
   try {
     const response = await fetch(window.location.origin + window.location.pathname + FACTS_QUERY, {
       headers: bearer(candidate),
-      signal: AbortSignal.timeout(ANSWER_TIMEOUT_MS),
+      signal: AbortSignal.timeout(isAwaited ? AWAITED_TIMEOUT_MS : ANSWER_TIMEOUT_MS),
     });
     if (!response.ok) return response.status === UNAUTHORIZED ? "refused" : "no-answer";
 
-    // This throws if the server is gone, and the offline copy has answered with the page itself.
+    // This throws if something else has taken the server's place, and answers with a page.
     const facts = (await response.json()) as ServerFacts;
     const token = facts.needsToken === true ? candidate : undefined;
 
@@ -101,7 +126,12 @@ export async function admitToken(offered: string | undefined): Promise<Admission
     }
 
     if (token !== undefined) storage?.write(token);
-    serverAccess.setState({ facts: asSeenByPage(facts), token, isRefused: false });
+    serverAccess.setState({
+      facts: asSeenByPage(facts),
+      token,
+      isRefused: false,
+      isAwaited: false,
+    });
     return "admitted";
   } catch {
     return "no-answer";
@@ -117,7 +147,7 @@ function validToken(text: string | undefined): string | undefined {
 }
 
 function isDaemon(): boolean {
-  return readMetaTag("raftglass-server") === "daemon";
+  return serverKind() === "daemon";
 }
 
 /** A proxy that a daemon can't see still shows in the page's address. */
@@ -160,6 +190,17 @@ export function takesServerToken(url: string): boolean {
 export function hasNewToken(): boolean {
   const { facts, isRefused } = serverAccess.getState();
   return isRefused && facts !== undefined;
+}
+
+/** Whether the command that has named this exporter has not answered since the page was loaded. */
+export function awaitsCommandOf(url: string): boolean {
+  const { facts, isAwaited } = serverAccess.getState();
+  return isAwaited && !isDaemon() && isAmong(url, exportersIn(facts?.exporter));
+}
+
+/** Whether the page has only the token of a live link, which opens no file. */
+export function isViewer(): boolean {
+  return currentToken() !== undefined && currentToken() === serverFacts().viewerToken;
 }
 
 /** Browsers hide why a handshake failed. If the server's own did, it may have a new token. */

@@ -71,7 +71,7 @@ describe("a recording that is fetched", () => {
     [500, "answers with 500"],
   ])("and answered with %i gives the reason", async (status, sentence) => {
     const read = await fetched(() => Promise.resolve(new Response("", { status }))).read;
-    expect(read.ok ? "" : read.error).toContain(sentence);
+    expect(read.ok ? "" : read.error.sentence).toContain(sentence);
   });
 
   it.each([
@@ -81,7 +81,25 @@ describe("a recording that is fetched", () => {
     "and does not come gives the reason, by whether anybody answers: %s",
     async (answers, sentence) => {
       const read = await fetched(() => Promise.reject(new TypeError("no")), answers).read;
-      expect(read.ok ? "" : read.error).toContain(sentence);
+      expect(read.ok ? "" : read.error.sentence).toContain(sentence);
     },
   );
+
+  it("is awaited without a limit only from the page's own server", async () => {
+    vi.useFakeTimers();
+    vi.stubGlobal(
+      "fetch",
+      (_: URL, { signal }: RequestInit) =>
+        new Promise((resolve, reject) => {
+          signal?.addEventListener("abort", reject);
+          setTimeout(() => resolve(new Response("[0,{}]")), 60_000);
+        }),
+    );
+    const reads = [url, new URL("/opened/1/a.log", PAGE)].map((each) =>
+      fetchRecording(each, PAGE, answering(false), new AbortController().signal),
+    );
+    await vi.runAllTimersAsync();
+    vi.useRealTimers();
+    expect((await Promise.all(reads)).map(({ ok }) => ok)).toEqual([false, true]);
+  });
 });

@@ -1,12 +1,20 @@
 /** Fetches a recording from a URL, and explains why that is impossible or failed. */
 import { type Result, fail, ok, displayText } from "#viewer/core/base/index.ts";
-import { fetchFromServer, isServedFile } from "../../sources/index.ts";
+import { fetchFromServer, isServedFile, isViewer } from "../../sources/index.ts";
 import { isUrl } from "#viewer/app/socket/index.ts";
 
 const URL_LENGTH = 2_000;
 const STALL_MS = 20_000;
 const BEGINNING_BYTES = 65_536;
 const BLOB_BYTES = 4_000_000;
+const UNAUTHORIZED = 401;
+const NOT_FOUND = 404;
+
+const VIEWERS_REFUSAL =
+  "This link opens a log, but you have a live link, which only lets you watch. " +
+  "Logs open only with the link that Raftglass printed in its terminal.";
+const TOKEN_REFUSAL =
+  "The server has restarted with another token. Open the link that Raftglass printed last.";
 
 /** Checks the URL of a recording, which may be relative to `page`. The error is a full sentence. */
 export function parseRecordingUrl(text: string, page: string): Result<URL, string> {
@@ -54,22 +62,32 @@ export function titleOfUrl({ pathname, host }: URL): string {
   }
 }
 
+type WaitLimit = <T>(wait: () => Promise<T>) => Promise<T>;
 type HttpProbe = (url: string, answer: (answered: boolean) => void) => void;
 
-/** Starts downloading a recording; `signal` cancels the request. The error is a full sentence. */
+interface FetchFailure {
+  readonly sentence: string;
+  /** The server has answered that it has no such file. */
+  readonly isMissing?: boolean;
+}
+
+/** Starts downloading a recording; `signal` cancels the request. */
 export async function fetchRecording(
   url: URL,
   page: string,
   probe: HttpProbe,
   signal: AbortSignal,
-): Promise<Result<Download, string>> {
+): Promise<Result<Download, FetchFailure>> {
   const displayUrl = displayText(url.href, 200);
   const control = new AbortController();
   signal.addEventListener("abort", () => control.abort());
-  const request = isServedFile(url.href, page) ? fetchFromServer : fetch;
+  const isServed = isServedFile(url.href, page);
+  const request = isServed ? fetchFromServer : fetch;
+  // The page's own server is known to have the file, so it gets as long as the viewer waits.
+  const limit: WaitLimit = (wait) => (isServed ? wait() : withStallLimit(control, wait));
 
   try {
-    const answer = await withStallLimit(control, () =>
+    const answer = await limit(() =>
       request(url, {
         // Only this page's own site gets its login, and nobody gets the page's address.
         credentials: "same-origin",
@@ -79,18 +97,22 @@ export async function fetchRecording(
     );
     if (!answer.ok) {
       control.abort();
-      return fail(
-        `${displayUrl} answers with ${answer.status}, not with a recording. Is it still there?`,
-      );
+      if (isServed && answer.status === UNAUTHORIZED) {
+        return fail({ sentence: isViewer() ? VIEWERS_REFUSAL : TOKEN_REFUSAL });
+      }
+      return fail({
+        sentence: `${displayUrl} answers with ${answer.status}, not with a recording. Is it still there?`,
+        isMissing: answer.status === NOT_FOUND,
+      });
     }
 
-    if (answer.body === null) return fail(`${displayUrl} is empty.`);
-    return ok(new Download(answer.body, answer.headers, control));
+    if (answer.body === null) return fail({ sentence: `${displayUrl} is empty.` });
+    return ok(new Download(answer.body, answer.headers, control, limit));
   } catch {
     if (control.signal.aborted) {
-      return fail(`${displayUrl} did not respond within ${STALL_MS / 1_000} s.`);
+      return fail({ sentence: `${displayUrl} did not respond within ${STALL_MS / 1_000} s.` });
     }
-    return fail(await fetchFailureText(url, page, probe));
+    return fail({ sentence: await fetchFailureText(url, page, probe) });
   }
 }
 
@@ -110,16 +132,23 @@ class Download {
   #isBroken = false;
   readonly #reader: ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>>;
   readonly #control: AbortController;
+  readonly #limit: WaitLimit;
   readonly #blobs: Blob[] = [];
   #waiting: Uint8Array<ArrayBuffer>[] = [];
   #waitingBytes = 0;
   /** The pieces that `beginning()` has read, and that `pieces()` has yet to yield. */
   readonly #early: Uint8Array[] = [];
 
-  constructor(body: NonNullable<Response["body"]>, headers: Headers, control: AbortController) {
+  constructor(
+    body: NonNullable<Response["body"]>,
+    headers: Headers,
+    control: AbortController,
+    limit: WaitLimit,
+  ) {
     this.totalBytes = lengthOf(headers);
     this.#reader = body.getReader();
     this.#control = control;
+    this.#limit = limit;
   }
 
   /**
@@ -161,12 +190,12 @@ class Download {
   }
 
   /**
-   * Reads the next piece; undefined at the end or after a failure. It gives up if no byte arrives
-   * for `STALL_MS`. Time that the caller spends between reads does not count.
+   * Reads the next piece; undefined at the end or after a failure. Time that the caller spends
+   * between reads does not count towards the limit.
    */
   async #read(): Promise<Uint8Array | undefined> {
     try {
-      const { value } = await withStallLimit(this.#control, () => this.#reader.read());
+      const { value } = await this.#limit(() => this.#reader.read());
       if (value === undefined) return undefined;
       this.#waiting.push(value);
       this.#waitingBytes += value.length;

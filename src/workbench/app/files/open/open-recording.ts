@@ -206,9 +206,9 @@ async function openUrls(deps: DataOpenerDeps, urls: readonly URL[]): Promise<voi
     // Mark such a file as unreadable, and open the others.
     if (
       !read.ok &&
+      read.error.isMissing === true &&
       urls.length > 1 &&
-      isServedFile(url.href, document.baseURI) &&
-      !loading.signal.aborted
+      isServedFile(url.href, document.baseURI)
     ) {
       files.push({ name: titles[at] ?? "", data: new Blob(), isUnreadable: true });
       continue;
@@ -220,7 +220,7 @@ async function openUrls(deps: DataOpenerDeps, urls: readonly URL[]): Promise<voi
       if (read.ok) {
         read.value.cancel();
       } else if (!isUnwanted) {
-        store.getState().showError(read.error);
+        store.getState().showError(read.error.sentence);
       }
       return;
     }

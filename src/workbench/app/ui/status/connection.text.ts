@@ -64,6 +64,12 @@ export const connectionText = {
     "goes on by itself once it sends again.",
 };
 
+/** For a page that was loaded while the command that serves it didn't answer. */
+export const commandText = {
+  sentence: "The raftglass command isn't running, or can't be reached.",
+  advice: "This page goes on once it is back.",
+};
+
 type ConnectionText = Pick<Connection, "sentence" | "advice">;
 type OfflineText = ConnectionText & Pick<Connection, "state" | "badge">;
 type OfflineStatus = Extract<SourceStatus, { type: "offline" }>;

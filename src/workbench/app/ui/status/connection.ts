@@ -9,7 +9,14 @@ import {
   isStaleAt,
   openPhaseOf,
 } from "../../store/connection-phase.ts";
-import { connectionText as text, blockedText, endedText, offlineText } from "./connection.text.ts";
+import { awaitsCommandOf } from "../../sources/index.ts";
+import {
+  connectionText as text,
+  blockedText,
+  commandText,
+  endedText,
+  offlineText,
+} from "./connection.text.ts";
 import { type Connection, type AppState, watchedUrl } from "../../store/index.ts";
 import { assessSituation, describeSituation } from "#workbench/core/stream/analysis/index.ts";
 import { type Cluster, isOutOfOrder, nameOf } from "#viewer/core/cluster/index.ts";
@@ -96,6 +103,7 @@ function wordsOf(facts: ConnectionFacts, now: Instant): Words {
         ...RETRY,
         ...(retryAt !== undefined && { countdownMs: duration(Math.max(0, retryAt - now)) }),
         ...offlineText(status, host, url, facts.lastFrameAt !== undefined),
+        ...(awaitsCommandOf(url) && commandText),
       };
     }
     case "blocked":
