@@ -122,8 +122,8 @@ async function expectToPassFrames(page: Page): Promise<void> {
     await page.keyboard.press(key);
     await expect(slideOf(page).locator("iframe")).toHaveCount(1);
     // An impatient second press skips no further slide.
-    await page.evaluate(`step("${key === "PageUp" ? "previous" : "next"}")`);
-    await page.keyboard.press(key);
+    const trigger = `Reveal.triggerKey(${key === "PageUp" ? 33 : 34});`;
+    await page.evaluate(trigger.repeat(2));
     await expect(slideOf(page)).toContainText(text, { timeout: 15_000 });
   }
 }
