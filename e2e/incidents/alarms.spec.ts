@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import { UUIDS, event, node, nodechange, state, KEEP_ALIVE } from "../support/wire.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { chooseInHeader } from "../support/find.ts";
-import { alarmsText } from "#workbench/app/incidents/alarms/alarms.text.ts";
+import { alarmSettingsText } from "#workbench/app/incidents/alarms/alarm-settings.text.ts";
 import { headerText } from "#workbench/app/header/header.text.ts";
 import { timeText } from "#workbench/app/timeline/time.text.ts";
 import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
@@ -23,8 +23,8 @@ const jump = (page: Page) => page.getByRole("button", { name: incidentsText.jump
 /** Lets an alarm rise after so many seconds without a leader. */
 async function setThreshold(page: Page, seconds: number): Promise<void> {
   await chooseInHeader(page, headerText.more.alarms);
-  await page.getByLabel(alarmsText.settings.threshold).fill(`${seconds}`);
-  await page.getByRole("button", { name: alarmsText.settings.save, exact: true }).click();
+  await page.getByLabel(alarmSettingsText.threshold).fill(`${seconds}`);
+  await page.getByRole("button", { name: alarmSettingsText.save, exact: true }).click();
   await expect(page.getByText("You chose this")).toBeVisible();
 }
 
@@ -66,8 +66,8 @@ test("no leader: the header says so, why, and how it began", async ({
   await page.reload();
   await raftglass.complete();
   await chooseInHeader(page, headerText.more.alarms);
-  await expect(page.getByLabel(alarmsText.settings.threshold)).toHaveValue("3");
-  await page.getByRole("button", { name: alarmsText.settings.resetToLearned }).click();
+  await expect(page.getByLabel(alarmSettingsText.threshold)).toHaveValue("3");
+  await page.getByRole("button", { name: alarmSettingsText.resetToLearned }).click();
   await expect(page.getByText("Suggested for this cluster")).toBeVisible();
 });
 

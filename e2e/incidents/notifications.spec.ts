@@ -3,7 +3,7 @@ import { UUIDS, event, node, nodechange, KEEP_ALIVE } from "../support/wire.ts";
 import { expect, test } from "../support/fixtures.ts";
 import type { Page } from "@playwright/test";
 import { chooseInHeader } from "../support/find.ts";
-import { alarmsText } from "#workbench/app/incidents/alarms/alarms.text.ts";
+import { alarmSettingsText } from "#workbench/app/incidents/alarms/alarm-settings.text.ts";
 import { headerText } from "#workbench/app/header/header.text.ts";
 import { later } from "../support/page-clock.ts";
 
@@ -20,8 +20,8 @@ const voting = (seconds: number): readonly string[] =>
 /** Lets an alarm rise after so many seconds without a leader. */
 async function setThreshold(page: Page, seconds: number): Promise<void> {
   await chooseInHeader(page, headerText.more.alarms);
-  await page.getByLabel(alarmsText.settings.threshold).fill(`${seconds}`);
-  await page.getByRole("button", { name: alarmsText.settings.save, exact: true }).click();
+  await page.getByLabel(alarmSettingsText.threshold).fill(`${seconds}`);
+  await page.getByRole("button", { name: alarmSettingsText.save, exact: true }).click();
   await expect(page.getByText("You chose this")).toBeVisible();
 }
 
@@ -83,8 +83,8 @@ test("a hidden page calls by a notification and a sound, where they are allowed"
   await raftglass.show(exporter.address);
   exporter.beat(200, votes);
   await setThreshold(page, 3);
-  const notification = page.getByRole("button", { name: alarmsText.settings.notification });
-  const sound = page.getByRole("button", { name: alarmsText.settings.sound, exact: true });
+  const notification = page.getByRole("button", { name: alarmSettingsText.notification });
+  const sound = page.getByRole("button", { name: alarmSettingsText.sound, exact: true });
   await notification.click();
   await expect(notification).toHaveAttribute("aria-pressed", "true");
 
@@ -129,7 +129,7 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
   await raftglass.show(exporter.address);
   exporter.beat(200, votes);
   await setThreshold(page, 3);
-  await page.getByRole("button", { name: alarmsText.settings.notification }).click();
+  await page.getByRole("button", { name: alarmSettingsText.notification }).click();
   await page.keyboard.press("Escape");
 
   // So many pauses that it is known how often this source speaks.
@@ -167,9 +167,9 @@ test("where notifications are refused the page says so, and none is shown", asyn
   await raftglass.show(exporter.address);
   exporter.beat(200, votes);
   await setThreshold(page, 3);
-  const notification = page.getByRole("button", { name: alarmsText.settings.notification });
+  const notification = page.getByRole("button", { name: alarmSettingsText.notification });
   await notification.click();
-  await expect(page.getByText(alarmsText.settings.notificationsBlocked)).toBeVisible();
+  await expect(page.getByText(alarmSettingsText.notificationsBlocked)).toBeVisible();
   await expect(notification).toHaveAttribute("aria-pressed", "false");
   await page.keyboard.press("Escape");
   await page.evaluate(() => {
