@@ -119,11 +119,6 @@ export class ClusterRules {
     if (this.#instances !== undefined) this.#majorities.onMembers(count);
   }
 
-  /** Reports what has waited for further messages. */
-  onEnd(): void {
-    for (const rules of this.#rulesFor(false)) rules.onEnd();
-  }
-
   onMark(mark: TestMark, proof: MessageEvidence): void {
     this.test.onMark(mark, proof.at);
     if (mark.type === "start") {

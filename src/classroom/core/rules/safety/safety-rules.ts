@@ -5,12 +5,7 @@
  */
 import type { Conventions } from "../../conventions/index.ts";
 import { LEADER_KINDS } from "../../printed/index.ts";
-import {
-  type LogPosition,
-  type NodeReport,
-  parseNodeState,
-  positionOf,
-} from "#viewer/core/protocol/index.ts";
+import { type LogPosition, type NodeReport, positionOf } from "#viewer/core/protocol/index.ts";
 import type { MessageEvidence, OnViolation } from "#workbench/core/history/detect/violation.ts";
 import type { Sent } from "../evidence/rpcs.ts";
 import { CommitRules } from "./commit-rules.ts";
@@ -51,8 +46,7 @@ export class SafetyRules {
   ): void {
     const { term = 0, commitIndex = 0 } = raft;
     const record = this.terms.of(term);
-    const isCandidate = parseNodeState(state ?? "unknown").role === "candidate";
-    this.#votes.onReport(record, node, isCandidate, raft.votedFor ?? "");
+    this.#votes.onReport(record, node, raft.votedFor ?? "");
     const lastLog = positionOf(raft.lastLogIndex, raft.lastLogTerm);
     if (lastLog === undefined || lastLog.term > term) return;
 
@@ -98,10 +92,6 @@ export class SafetyRules {
       this.#onLeaderCommit(record, source, leaderCommit, sent);
       this.#commits.checkMade(record, sent.at);
     }
-  }
-
-  onEnd(): void {
-    this.#votes.onEnd();
   }
 
   onVote(term: number, reply: Sent, isGranted: boolean): void {

@@ -30,8 +30,8 @@ export class TermRecord {
    * Each node's vote. A candidate's own is assumed, unless the program's candidates ask themselves.
    */
   readonly votes = new Map<string, KnownVote>();
-  /** Whether each node has reported a vote for itself, or as a candidate only one for another. */
-  readonly ownVotes = new Map<string, "cast" | "skipped">();
+  /** The nodes that have reported a vote for themselves. */
+  readonly ownVotes = new Set<string>();
   /** Reports each node's double vote. It is held back while its own vote may be wrongly assumed. */
   readonly heldBack = new Map<string, () => void>();
   /** Each voter's refusals, by candidate. */
