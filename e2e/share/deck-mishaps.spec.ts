@@ -110,7 +110,24 @@ test("in the overview arrows choose slides, and the first slide's reload starts 
   await page.reload();
   await page.keyboard.press("PageDown");
   await expect(stepOf(page)).toHaveText(first);
-  expect(await page.evaluate("taken")).toEqual({});
+});
+
+test("a reload keeps the recorded lecture's slide", async ({ page }) => {
+  await countAnswers(page);
+  await page.goto(`${await serve()}#/3`);
+  const slide = () => page.evaluate<string>("frameInView()?.contentDocument.URL");
+  for (let presses = 0; presses < 3; presses++) await press(page, page, "PageDown");
+  const before = await slide();
+  await press(page, page, "PageDown");
+  await expect.poll(slide).not.toBe(before);
+  const last = await slide();
+
+  await page.reload();
+  await expect.poll(slide).toBe(last);
+  await page.waitForFunction("silent.size === 0");
+  await expect(frameOf(page).locator("canvas").first()).toBeAttached();
+  await press(page, page, "PageUp");
+  await expect.poll(slide).toBe(before);
 });
 
 async function expectToPassFrames(page: Page): Promise<void> {
@@ -171,7 +188,7 @@ for (const [what, path, deck] of [
     await page.keyboard.press("PageDown");
     await clock.pass(5_000);
     resolve();
-    await expect(stepOf(page)).toBeVisible();
+    await expect(stepOf(page)).toContainText(" of ");
     await expect(slideOf(page).locator("iframe")).toHaveAttribute("title", "An election");
   });
 }
