@@ -147,7 +147,13 @@ test.describe("the live link of followed logs", () => {
     await student.goto(new URL(link).origin);
     await expect(await linksToLines(student)).toHaveCount(0);
 
-    await student.goto(line ?? "");
+    // The student has the token only for the address of the live link.
+    const [own, shared] = [new URL(command.page).host, new URL(link).host];
+    await student.goto(
+      (line ?? "")
+        .replace(own, shared)
+        .replace(encodeURIComponent(own), encodeURIComponent(shared)),
+    );
     await expect(student.getByRole("alert")).toContainText(
       "a live link, which only lets you watch",
     );
