@@ -19,6 +19,7 @@ function wordStatus(total: number, none: number, unknown: number, cluster: Clust
       changes: [],
       untriedFrom: undefined,
       holders: new Map(),
+      handovers: new Map(),
       problems: [],
       lastSigns: [],
     },
