@@ -72,7 +72,8 @@ export function readScore<Tally>(file: URL | string): BySeed<Tally> {
 /** Writes a line for each seed. Seeds that weren't played keep theirs. */
 export function writeScore(found: BySeed<unknown>, file: URL | string): void {
   const lines = Object.entries({ ...readScore(file), ...found }).map(
-    ([seed, tally]) => `  "${seed}": ${JSON.stringify(tally, undefined, 1).replace(/\s+/g, " ")}`,
+    ([seed, tally]) =>
+      `  ${JSON.stringify(seed)}: ${JSON.stringify(tally, undefined, 1).replace(/\s+/g, " ")}`,
   );
   writeFileSync(file, `{\n${lines.join(",\n")}\n}\n`);
 }
