@@ -24,6 +24,7 @@ export {
 export {
   type ComposedScene,
   type PictureInput,
+  type StaticInput,
   type PicturedProblems,
   createSceneComposer,
 } from "./compose-scene.ts";

@@ -5,10 +5,10 @@ import type { FailingLink, LinkFault } from "#viewer/core/protocol/index.ts";
 import type { LineEnds, Pen } from "#viewer/core/picture/pen/pen.ts";
 import {
   type FailingLinks,
-  type PictureInput,
   type Scene,
   type SceneLink,
   type SceneStamp,
+  type StaticInput,
   wireBetween,
   type LinkTag,
 } from "#viewer/core/picture/scene/index.ts";
@@ -38,7 +38,7 @@ const REJECTIONS: ReadonlySet<LinkFault | undefined> = new Set([
 export function composeFailingLinks(
   reported: readonly FailingLink[],
   scene: Scene,
-  { cluster, layout, selected }: PictureInput,
+  { cluster, layout, selected }: StaticInput,
 ): FailingLinks | undefined {
   const byPair = new Map<string, Omit<SceneLink, "ends">>();
   for (const link of reported) {
