@@ -1,4 +1,12 @@
-/** Follows the logs of all pods that match a selector, as they come, crash and go. */
+/**
+ * Reads the logs of a cluster that runs in Kubernetes, live, like one `kubectl logs --follow` for
+ * each container of the pods that the user has selected. Pods come and go, so it lists them every
+ * 3 s, and opens a new stream for each container that is new or has changed its state.
+ *
+ * For example, the pod etcd-1 is deleted. Its stream ends, the next list lacks it, and the sink is
+ * told that its log is *lost*, so that its silence proves nothing. When a new etcd-1 is listed and
+ * its log can be read, the sink is told that it is *regained*.
+ */
 import { setMaxListeners } from "node:events";
 import { ok } from "#viewer/core/base/index.ts";
 import { ProgramError } from "../child-program.ts";

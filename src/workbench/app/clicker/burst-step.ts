@@ -1,4 +1,11 @@
-/** Makes the step that sums up a burst of writes, after the replay of its first one. */
+/**
+ * Makes one slide for many writes that came in quick succession (a *burst*), so that a speaker need
+ * not click through each of them.
+ *
+ * For example, a script writes five values, which become the entries 7 to 11. The clicker replays
+ * the write of entry 7 step by step. The next click shows the step that is made here: "5 writes,
+ * entries 7 to 11", with the members' logs as they were after entry 11.
+ */
 import type {
   ReplayStep,
   WriteReplay,
@@ -8,8 +15,9 @@ import { nameIn } from "#workbench/core/stream/replicated-log/index.ts";
 import { clickerText as text } from "./clicker.text.ts";
 
 /**
- * `last` is the index of the burst's last entry, and `end` the last step of that entry's replay. It
- * is undefined if the burst has no other write. `now` is the newest state of the cluster.
+ * Takes the replay of the burst's first write. `last` is the index of the burst's last entry, `end`
+ * the last step of that entry's replay, and `now` the newest state of the cluster. Returns undefined
+ * if the burst has no other write.
  */
 export function sumUpBurst(
   { entry: { index, term }, steps }: WriteReplay,

@@ -1,4 +1,11 @@
-/** Tracks which message takes over the arrow of a vote: the next on its edge that outdates it. */
+/**
+ * Notes when an arrow must stop showing a vote, because a newer message flies along it. An arrow
+ * shows a vote, or a request for one, for up to 3 s. The message that ends this early *takes over*;
+ * `recent-traffic.ts` decides which messages can.
+ *
+ * For example, b asks c for its vote at second 10, and wins. At second 11 it sends c an entry. That
+ * entry takes over the arrow from b to c, which would else show the request until second 13.
+ */
 
 export interface Takeover {
   readonly seq: number;

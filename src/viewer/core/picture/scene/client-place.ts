@@ -1,4 +1,12 @@
-/** Finds a free place for a client's box, from which a straight arrow reaches its member. */
+/**
+ * Decides where to draw a client that has sent a request to a member. The client is a small box
+ * beside that member, with a straight arrow to it, and neither may cover anything.
+ *
+ * The search tries the box's last place first, so that it doesn't jump. Then it walks around the
+ * member, clockwise from the top, once for each length of arrow, and takes the first free spot. For
+ * example, if a label stands above the member, the box ends up to the right of that label. If no
+ * spot is free, it tries the box's next form (a *plate*), and then allows spots nearer to the links.
+ */
 import { type Point, type Size, clamp } from "../../base/index.ts";
 import { Board, type Curve, type Plate, boxAround, touches } from "../arrows/index.ts";
 import type { Box, Layout } from "../layout/index.ts";

@@ -1,7 +1,14 @@
 /**
- * Finds the RabbitMQ nodes that were removed from their cluster, where no single line says so.
- * `forget_cluster_node` logs up to three steps, but each alone proves nothing: the first is only an
- * attempt, and `rabbitmq-queues shrink` and `rabbitmq-streams shrink` log the other two.
+ * Finds out from RabbitMQ's logs that an operator has removed a node from the cluster, with the
+ * command `forget_cluster_node`. No single line says so. The command logs up to three *steps*:
+ *
+ * 1. `cluster`: "Removing node c from cluster"
+ * 2. `queues`: "Asked to remove all quorum queue replicas from node c"
+ * 3. `streams`: "Asked to remove all stream replicas from node c"
+ *
+ * Each alone proves nothing: the first is only an attempt, and `rabbitmq-queues shrink` and
+ * `rabbitmq-streams shrink` log the other two. Two in a row do. For example, if c is down, and a logs
+ * the first line and within a second the next, then c was removed.
  */
 import { entryOf } from "#viewer/core/base/index.ts";
 import type { LoggedFact, RemovalStep } from "../../read/log-fact.ts";

@@ -1,6 +1,7 @@
 /**
- * Tells a campaign in up to three beats: the request, the answers and the win. Each is worded from
- * what was known at the end of its phase.
+ * Shortens the replay of an election, by merging its many single steps into a few that a teacher can
+ * talk about: the candidate asks, the others answer, and it wins. A merged step is a *beat*. Its
+ * words use only what was known at its end, so they don't give away the result.
  *
  * For example, the single steps "b is a candidate" and "b asks c and d" become "b asks for votes in
  * term 2", and "c votes yes", "d refuses" become "c votes for b". A refusal that changed nothing is
