@@ -1,6 +1,13 @@
 /** Parses and checks requests of the embedding page; docs/reference/embedding.md describes them. */
 import * as v from "valibot";
-import { type JsonObject, type Result, displayText, fail, ok } from "#viewer/core/base/index.ts";
+import {
+  type JsonObject,
+  type Result,
+  displayText,
+  fail,
+  isObject,
+  ok,
+} from "#viewer/core/base/index.ts";
 
 export const PROTOCOL = 1;
 export const TEXT_LIMIT = 64_000_000;
@@ -56,7 +63,8 @@ const TITLE = v.pipe(
  * The options of a simulation to load. Anything but an object, such as `true`, means the defaults.
  */
 const SIMULATION = v.pipe(
-  v.fallback(v.looseObject({}), {}),
+  v.unknown(),
+  v.transform((options) => (isObject(options) ? options : {})),
   v.object({
     voters: optionalInteger("voters", 1, 15),
     seed: optionalInteger("seed", 0, 4_294_967_295),

@@ -4,12 +4,8 @@
  */
 import { type Point, type Size, displayText } from "#viewer/core/base/index.ts";
 import type { Pen } from "#viewer/core/picture/pen/pen.ts";
-import {
-  paintKindSymbol,
-  paintRing,
-  paintStatusIcon,
-  paintVoteMark,
-} from "#viewer/core/picture/pen/symbols.ts";
+import { paintKindSymbol, paintStatusIcon } from "#viewer/core/picture/pen/icons.ts";
+import { paintRing, paintVoteMark } from "#viewer/core/picture/pen/symbols.ts";
 import {
   COPY_SIGN,
   PALETTES,

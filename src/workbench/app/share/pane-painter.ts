@@ -1,7 +1,7 @@
 /** Paints what the log and the ballot table have in common in an image: the pane, and its rows. */
 import type { Point, Size } from "#viewer/core/base/index.ts";
 import type { Pen, TextFont, TextLook } from "#viewer/core/picture/pen/pen.ts";
-import { paintStatusIcon } from "#viewer/core/picture/pen/symbols.ts";
+import { paintStatusIcon } from "#viewer/core/picture/pen/icons.ts";
 import { textWidth } from "#viewer/core/picture/scene/index.ts";
 import { PALETTES, type Palette, type ThemeName } from "#viewer/core/picture/theme/index.ts";
 import type { RowMember } from "../replicated-log/log-picture.ts";

@@ -7,7 +7,8 @@ import {
   laneText,
 } from "#workbench/core/picture/sequence/index.ts";
 import { type Pen, type Tracer, traceLine } from "#viewer/core/picture/pen/pen.ts";
-import { paintStatusIcon, paintVoteMark } from "#viewer/core/picture/pen/symbols.ts";
+import { paintStatusIcon } from "#viewer/core/picture/pen/icons.ts";
+import { paintVoteMark } from "#viewer/core/picture/pen/symbols.ts";
 import {
   PALETTES,
   type ThemeName,

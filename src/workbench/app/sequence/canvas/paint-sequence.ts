@@ -10,7 +10,7 @@ import {
   lettersThatFit,
 } from "#workbench/core/picture/sequence/index.ts";
 import { type Pen, type TextFont, type Tracer, traceLine } from "#viewer/core/picture/pen/pen.ts";
-import { paintKindSymbol, paintStatusIcon } from "#viewer/core/picture/pen/symbols.ts";
+import { paintKindSymbol, paintStatusIcon } from "#viewer/core/picture/pen/icons.ts";
 import {
   PALETTES,
   type Palette,

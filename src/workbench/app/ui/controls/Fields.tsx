@@ -1,4 +1,4 @@
-/** Form fields. */
+/** The fields that filter and choose. */
 import type { ComponentProps } from "react";
 
 interface SearchFieldProps {
@@ -36,19 +36,5 @@ export function Select({ options, onChoice, ...more }: SelectProps) {
         </option>
       ))}
     </select>
-  );
-}
-
-/** A field for exporter addresses, which the browser must not complete or correct. */
-export function AddressField(props: ComponentProps<"input">) {
-  return (
-    <input
-      type="text"
-      inputMode="url"
-      autoComplete="off"
-      autoCapitalize="off"
-      spellCheck={false}
-      {...props}
-    />
   );
 }

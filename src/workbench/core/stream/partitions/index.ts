@@ -7,12 +7,8 @@ export {
   partitionAt,
   partitionDuring,
 } from "./partition.ts";
-export {
-  type PartitionLeaders,
-  commitText,
-  findCommitter,
-  partitionLeaders,
-} from "./partition-text.ts";
+export { type PartitionLeaders, commitText, partitionLeaders } from "./partition-text.ts";
+export { findCommitter } from "./committer.ts";
 export { countSidesApart } from "./healing.ts";
 export { cutNetworkOf } from "./cut-network.ts";
 export { partitionSentence } from "./partition-sentence.ts";

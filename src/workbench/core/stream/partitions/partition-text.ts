@@ -7,13 +7,9 @@ import {
   isLearner,
   majorityOf,
   nameOf,
-  type Cluster,
-  leadersOf,
   isLinkCut,
 } from "#viewer/core/cluster/index.ts";
-import { partitionAmong } from "./partition.ts";
 import type { Partition } from "#viewer/core/picture/overlays/index.ts";
-import { type Problem } from "#viewer/core/protocol/index.ts";
 
 /** The leader on a side without a majority, and the one on the side that has it. */
 export interface PartitionLeaders {
@@ -36,26 +32,6 @@ export function partitionLeaders({ sides }: Partition, cluster: KnownNodes): Par
   const isReplaced = (working?.raft?.term ?? Infinity) < (minorityLeader?.raft?.term ?? 0);
   const canCommit = working !== undefined && !isReplaced && reachesMajority(working, cluster);
   return { minorityLeader, working: canCommit ? working : undefined };
-}
-
-/**
- * The one leader that can commit, if a lasting partition leaves every other without a majority. A
- * problem that has two working leaders outweighs that, since their lists of members may differ.
- */
-export function findCommitter(
-  ongoing: readonly Pick<Problem, "sides" | "confidence" | "from" | "beganUnseen" | "effect">[],
-  cluster: Cluster,
-): ClusterNode | undefined {
-  const partition = ongoing.some(({ effect }) => effect === "split")
-    ? undefined
-    : partitionAmong(ongoing, cluster);
-  if (partition === undefined) return undefined;
-
-  const { working } = partitionLeaders(partition, cluster);
-  const minorities = partition.sides.filter(({ share }) => share === "minority");
-  const outvoted = new Set(minorities.flatMap(({ members }) => members));
-  const rivals = leadersOf(cluster).filter((node) => node !== working);
-  return rivals.every(({ uuid }) => outvoted.has(uuid)) ? working : undefined;
 }
 
 /** A side's majority is of no use to a leader whose own links to it are cut. */

@@ -42,7 +42,8 @@ export {
   nameKey,
   nameText,
 } from "./entry-names.ts";
-export { type Sentence, commitSentence, share, whyEarlierTermWaits } from "./commit-text.ts";
+export { commitSentence } from "./commit-sentence.ts";
+export { type Sentence, share, whyEarlierTermWaits } from "./commit-text.ts";
 export {
   commitMs,
   describeCommit,
