@@ -1,4 +1,4 @@
-/** `npm run scoreboard`: scores this build on the corpus, beside another. README.md has more. */
+/** `npm run scoreboard`: scores this build on the corpus, beside the committed scores or another build. README.md has more. */
 import { parseArgs } from "node:util";
 import { type Build, ask, differences, writeFiles } from "./answers.ts";
 import { type Input, cases, lotOf, timelineCuts } from "./corpus.ts";
@@ -6,9 +6,6 @@ import { disagreements } from "./judge-counts.ts";
 import { type Mark, scoreOf, worsened } from "./marks.ts";
 import { type Scores, readScores, tableOf, writeScores } from "./scores.ts";
 
-/** The release whose scores are shown beside this build's. */
-const RELEASE = "0.1.0-c";
-const RELEASE_COMMIT = "63861981";
 const FLAG = { type: "boolean" } as const;
 const OPTIONS = {
   beside: { type: "string" },
@@ -45,11 +42,13 @@ export async function main(
   if (inputs.length === 0) throw new Error("No input has such a name.");
   if (flags.update && inputs.length < corpus.length) throw new Error("--update needs all inputs.");
 
-  const beside = flags.beside ?? (flags.differences ? RELEASE_COMMIT : undefined);
+  const { beside } = flags;
+  if (flags.differences && beside === undefined) throw new Error("--differences needs --beside.");
+
   const build = await load(".");
   const otherBuild = beside === undefined ? undefined : await load(beside);
   const own = new Map<string, string>();
-  const other = new Map(otherBuild ? [] : readScores(flags.check ? "current" : RELEASE));
+  const other = new Map(otherBuild ? [] : readScores());
   let worse = 0;
   for (const input of inputs) {
     const { name } = input;
@@ -74,10 +73,9 @@ export async function main(
     }
   }
 
-  console.log(`\nIn brackets: ${beside ?? (flags.check ? "the committed scores" : RELEASE)}.`);
+  console.log(`\nIn brackets: ${beside ?? "the committed scores"}.`);
   printTables(inputs, own, other);
-  if (flags.update) writeScores("current", own);
-  if (flags.update && beside === RELEASE_COMMIT) writeScores(RELEASE, other);
+  if (flags.update) writeScores(own);
   if (!flags.check || worse === 0) return 0;
 
   console.log(`\nWorse answers: ${worse}. Mend them, or run --update and say why in the commit.`);

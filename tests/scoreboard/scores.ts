@@ -5,15 +5,15 @@ import { QUESTIONS } from "./marks.ts";
 /** The score of each input, by its name. */
 export type Scores = ReadonlyMap<string, string>;
 
-const fileOf = (name: string): URL => new URL(`scores/${name}.tsv`, import.meta.url);
+const FILE = new URL("scores.tsv", import.meta.url);
 
-export function readScores(name: string): Scores {
-  const rows = readFileSync(fileOf(name), "utf8").split("\n").filter(Boolean);
+export function readScores(): Scores {
+  const rows = readFileSync(FILE, "utf8").split("\n").filter(Boolean);
   return new Map(rows.map((row) => row.split("\t").toReversed() as [string, string]));
 }
 
-export function writeScores(name: string, scores: Scores): void {
-  writeFileSync(fileOf(name), [...scores].map(([input, score]) => `${score}\t${input}\n`).join(""));
+export function writeScores(scores: Scores): void {
+  writeFileSync(FILE, [...scores].map(([input, score]) => `${score}\t${input}\n`).join(""));
 }
 
 /** Each cell has this build's number, and the other's in brackets. */
