@@ -228,7 +228,7 @@ it("exports a stall as a gap, and no length for the outage in it", () => {
   expect(figures.watched).toBeCloseTo(28_000);
   expect(figures.leaderless).toEqual({ total: 0, longest: 0, times: 1 });
   expect(figures.tenures).not.toHaveProperty("median");
-  expect(delays()).toEqual([expect.stringMatching(/^stall 3\d{4}$/)]);
+  expect(delays().join()).toMatch(/^stall 3\d{4}(?:,busy 3\d{4}){3}$/);
   expect(replayedCards(recording())).toEqual([
     expect.stringMatching(/^No leader: .*are uncertain/),
   ]);

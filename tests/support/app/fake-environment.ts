@@ -164,6 +164,12 @@ export class FakeEnvironment implements BrowserEnvironment {
   /** Lets time pass, and fires the timers that are due in their order. */
   pass(milliseconds: number): void {
     const until = this.time + milliseconds;
+    this.fireDueBy(until);
+    this.time = until;
+  }
+
+  /** Fires the timers that are due by this time. In a page that is behind, it lies in the past. */
+  fireDueBy(until: number): void {
     for (let fired = 0; fired < 100_000; fired++) {
       const due = [...this.timers].filter(({ at }) => at <= until);
       const next = due.reduce<Timer | undefined>(
@@ -175,8 +181,6 @@ export class FakeEnvironment implements BrowserEnvironment {
       this.time = Math.max(this.time, next.at);
       next.fire();
     }
-
-    this.time = until;
   }
 
   /** The machine sleeps, or its clock is set forward: time passes, but not for the timers. */

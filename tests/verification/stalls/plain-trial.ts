@@ -1,5 +1,5 @@
 /**
- * The law: a short stall makes the page say nothing false of an exporter without `ts`. The truth is
+ * The law: a stall makes the page say nothing false of an exporter without `ts`. The truth is
  * the script's, and all that the whole app shows is read, also between the frames that have waited.
  */
 import { randomFrom } from "#viewer/core/base/random.ts";
@@ -21,6 +21,8 @@ interface Script {
   readonly stall: { readonly from: number; readonly ms: number };
   /** How many frames are read after the stall before the timers fire and the page paints. */
   readonly readFirst: number;
+  /** For `ms` after the stall, reading a frame takes `frameMs`, and the timers queue behind it. */
+  readonly slowness?: { readonly ms: number; readonly frameMs: number };
 }
 
 interface Outcome {
@@ -37,6 +39,10 @@ const LOOK_MS = 250;
 const LISTED_AFTER_MS = 600;
 /** The time for which an outage may last without an alarm. */
 const PATIENCE_MS = 4_000;
+/** A page may call itself behind from this delay on, and must from twice as much. */
+const BEHIND_MS = 5_000;
+/** A frame that is read with less delay may pass for punctual. */
+const PUNCTUAL_MS = 750;
 const LENGTH = /No leader for (?:about )?([\d.]+)\s(ms|s)(?: (or longer|or less))?/g;
 
 export function drawScript(seed: number): Script {
@@ -59,7 +65,26 @@ export function drawScript(seed: number): Script {
   };
 }
 
-function linesOf({ story, listed, hasTerms, hasReplies, beatMs, winAt }: Script): readonly Line[] {
+/** A stall of up to 9 s on a busy machine, which then takes seconds to read what has waited. */
+export function drawSlowScript(seed: number): Script {
+  const script = drawScript(seed);
+  const random = randomFrom(-seed);
+  const ms = Math.round(1_000 + 8_000 * random());
+
+  return {
+    ...script,
+    stall: { from: Math.round((script.winAt + ms) * random() - ms), ms },
+    slowness: { ms: Math.round(2_000 + 12_000 * random()), frameMs: Math.round(300 * random()) },
+  };
+}
+
+/** When the page is quick again. */
+function endOf({ stall, slowness }: Script): number {
+  return stall.from + stall.ms + (slowness?.ms ?? 0);
+}
+
+function linesOf(script: Script): readonly Line[] {
+  const { story, listed, hasTerms, hasReplies, beatMs, winAt } = script;
   const lines: Line[] = [];
   const event = (at: number, source: string, target: string, details: string): void =>
     void lines.push([at, "event", { source: `id-${source}`, target: `id-${target}`, details }]);
@@ -72,7 +97,7 @@ function linesOf({ story, listed, hasTerms, hasReplies, beatMs, winAt }: Script)
     if (hasReplies) for (const target of targets) event(at + 1, target, caller, `${details}-reply`);
   };
 
-  const end = winAt + 5_000 + AFTER_MS;
+  const end = Math.max(winAt + 5_000, endOf(script)) + AFTER_MS;
   for (const name of NAMES) change(-WARM_MS, name, name === "a" ? "leader" : "follower", 1);
   for (let at = -WARM_MS; at <= 0; at += beatMs) call(at, "a", "heartbeat", "bcde");
 
@@ -93,19 +118,22 @@ function linesOf({ story, listed, hasTerms, hasReplies, beatMs, winAt }: Script)
   return lines.toSorted(([a], [b]) => a - b);
 }
 
-/** Plays the script, and calls `look` with the script's time whenever the page paints. */
-function play(script: Script, page: ReturnType<typeof watchExporter>, look: (at: number) => void) {
+/** Gets the script's time, and for how long the next frame has waited. */
+type Look = (at: number, lateMs: number) => void;
+
+/** Plays the script, and calls `look` whenever the page paints. */
+function play(script: Script, page: ReturnType<typeof watchExporter>, look: Look): void {
   const { environment, send } = page;
   const zero = environment.time + WARM_MS;
   const { from, ms } = script.stall;
   let lookAt = from - LOOK_MS;
   let waiting: number | undefined;
 
-  const paint = (): void => {
-    environment.pass(0);
+  const paint = (readUntil = environment.time): void => {
+    environment.fireDueBy(readUntil);
     // An animation frame begins by updating the store.
     page.session().showLive();
-    look(environment.time - zero);
+    look(environment.time - zero, environment.time - readUntil);
   };
 
   const passUntil = (at: number): void => {
@@ -125,25 +153,41 @@ function play(script: Script, page: ReturnType<typeof watchExporter>, look: (at:
     }
 
     if (waiting !== undefined && waiting++ === script.readFirst) paint();
-    passUntil(at);
+    if (waiting !== undefined && script.slowness && zero + at < environment.time) {
+      environment.fireDueBy(zero + at);
+      if (zero + lookAt <= environment.time) {
+        paint(zero + at);
+        lookAt = environment.time - zero + LOOK_MS;
+      }
+    } else {
+      passUntil(at);
+    }
+
     environment.time += 0.1;
     send(type, data);
+    const isSlow = waiting !== undefined && environment.time < zero + endOf(script);
+    if (isSlow) environment.time += script.slowness?.frameMs ?? 0;
   }
 }
 
 /** The lengths of outages in a text that can't be true, if one has lasted for `trueMs`. */
-function findFalseLengths(text: string, trueMs: number, slackMs: number): readonly string[] {
+function findFalseLengths(
+  text: string,
+  trueMs: number,
+  slackMs: number,
+  excessMs: number,
+): readonly string[] {
   return [...text.matchAll(LENGTH)].flatMap(([words, length = "", unit, bound]) => {
     const ms = Number(length) * (unit === "s" ? 1_000 : 1);
     const roundingMs = unit === "s" && !length.includes(".") ? 1_000 : 50;
     const isTooShort = bound !== "or longer" && ms + roundingMs + slackMs < trueMs;
-    const isTooLong = bound !== "or less" && ms - 100 > trueMs;
+    const isTooLong = bound !== "or less" && ms - excessMs > trueMs;
     return isTooShort || isTooLong ? `“${words}”` : [];
   });
 }
 
 export function plainTrial(script: Script): Outcome {
-  const { story, winAt, beatMs, stall } = script;
+  const { story, winAt, beatMs, stall, slowness } = script;
   const page = watchExporter({
     states: NAMES.map((name) => (name === "a" ? "leader" : "follower")),
   });
@@ -151,28 +195,32 @@ export function plainTrial(script: Script): Outcome {
   monitor.changeSettings({ patienceMs: PATIENCE_MS });
   const mistakes = new Set<string>();
   let toldTwoLeadersAt = Infinity;
+  let mostLateMs = slowness ? stall.ms : 0;
 
-  play(script, page, (at) => {
+  play(script, page, (at, lateMs) => {
     monitor.check();
-    const { headline, sentence } = page.seen();
+    mostLateMs = Math.max(mostLateMs, lateMs);
+    const { pill, headline, sentence } = page.seen();
     const alarms = new Set(monitor.get().active.map(({ type }) => type));
     const text = [headline, sentence, ...page.cards().map(({ title }) => title)].join(" | ");
     const trueMs = story === "split" ? 0 : Math.min(at, winAt);
 
     // A leader may fail at any time until its next heartbeat. What is last known stops counting.
     const slackMs = headline.startsWith("Last known") ? Infinity : beatMs + LISTED_AFTER_MS;
-    for (const words of findFalseLengths(text, trueMs, slackMs)) {
+    for (const words of findFalseLengths(text, trueMs, slackMs, slowness ? PUNCTUAL_MS : 100)) {
       mistakes.add(`${words} of “${text}”`);
     }
     if (/two leaders/i.test(text) || alarms.has("two-leaders")) {
       toldTwoLeadersAt = Math.min(toldTwoLeadersAt, at);
     }
     if (alarms.has("leaderless") && trueMs < PATIENCE_MS) mistakes.add("a slow election");
-    if (page.state().greyed || /No data|No connection/.test(text)) mistakes.add("a gap");
+    const tellsGap = page.state().greyed || /No data|No connection/.test(text);
+    if (tellsGap && mostLateMs + PUNCTUAL_MS < BEHIND_MS) mistakes.add("a gap");
+    if (pill === "Live" && lateMs >= 2 * BEHIND_MS) mistakes.add("it is live");
     if (story !== "crash" && /silent|stopped answering/.test(text)) mistakes.add("a silence");
   });
 
-  const dueAt = Math.max(winAt, stall.from + stall.ms) + beatMs + LOOK_MS;
+  const dueAt = Math.max(winAt, endOf(script)) + beatMs + LOOK_MS;
   if (story !== "split" && toldTwoLeadersAt < Infinity) mistakes.add("two leaders");
   if (story === "split" && toldTwoLeadersAt > dueAt) mistakes.add("two leaders are told late");
 

@@ -1,6 +1,9 @@
 /**
  * Measures the time that this process has lost because it was busy or not scheduled. It could not
  * listen then, so that time must not count towards a source's silence.
+ *
+ * A tick queues behind the frames that came before it was due. So a process has read what waited in
+ * a stall only once a later tick has come, however many frames it reads meanwhile.
  */
 
 /** The interval at which the owner must call `OwnDelay.tick`. */
@@ -55,12 +58,23 @@ export class OwnDelay {
     return this.#stalls;
   }
 
-  /** How long ago the last stall began, if it reaches into the last `milliseconds`. Otherwise 0. */
+  /**
+   * How long ago the last stall began, if it reaches into the last `milliseconds` or no tick has
+   * followed its end. Otherwise 0.
+   */
   ageOfStall(milliseconds: number): number {
     const now = this.#now();
     const last = this.#stalls.at(-1);
-    const isRecent = last !== undefined && now - last.end < milliseconds;
+    const isRecent = last && (now - last.end < milliseconds || last.end === this.#tickedAt);
     return now - (isRecent ? last.begin : this.#stalledSince(now));
+  }
+
+  /** For how long the last tick was held up, or the next one has been, whichever is longer. */
+  get queuedMs(): number {
+    const now = this.#now();
+    const last = this.#stalls.at(-1);
+    const lastMs = last && last.end === this.#tickedAt ? last.end - last.begin : 0;
+    return Math.max(lastMs, now - this.#stalledSince(now));
   }
 
   /** Starts a timeout that does not count lost time. Returns the function that cancels it. */

@@ -1,7 +1,6 @@
 /** Decides whether recent messages still confirm the state in view, and when they last did. */
 import { type Instant, instant, since } from "#viewer/core/base/index.ts";
 import { mayBeIdle, sourceFreshness } from "#workbench/core/stream/failure-detector/index.ts";
-import { CATCH_UP_MS } from "#workbench/core/stream/stream-state/index.ts";
 import { isFromLogs, type Cluster } from "#viewer/core/cluster/index.ts";
 import { isPictureStale } from "./connection-phase.ts";
 import type { AppState } from "./app-store.ts";
@@ -30,20 +29,24 @@ export function confirmedTime(session: Session, now = session.liveTime()): Insta
  * stalled or read a late frame: the message that ends a wait may then be still in the socket.
  */
 export function readUntil(session: Session, now: Instant): Instant {
-  const earliest = session.busyTimes?.earliest(now) ?? now;
+  const earliestOf = (at: Instant): Instant => session.busyTimes?.earliest(at) ?? at;
   const { lastMessageAt: last = now } = session.journal.streamState;
-  const lostSince = (from: Instant): number =>
-    now - from - (session.waited?.(from, now) ?? now - from);
-  const isReading =
-    session.name.type === "live" && last < now && lostSince(instant(now - CATCH_UP_MS)) > 1;
-  return isReading ? instant(Math.min(earliest, now - lostSince(last))) : earliest;
+  if (session.name.type !== "live" || last >= now) return earliestOf(now);
+
+  // An unread frame came after the stall began, and after the last one that was read.
+  const unreadFrom = Math.max(session.stalledSince?.(now) ?? now, earliestOf(last));
+  return instant(Math.min(earliestOf(now), unreadFrom));
 }
 
-/** The instant up to which a clock may count. With `ts`, a late frame corrects it by itself. */
+/**
+ * The instant up to which a clock may count. With `ts`, a late frame corrects it by itself, except
+ * in merged views, which go by arrival.
+ */
 export function timedUntil(session: Session | undefined, now: Instant): Instant {
-  return session && session.journal.streamState.replies.now.ts === undefined
-    ? readUntil(session, now)
-    : now;
+  if (session === undefined) return now;
+  const { replies, known } = session.journal.streamState;
+  const isDated = replies.now.ts !== undefined && known.origin?.witnesses === undefined;
+  return isDated ? now : readUntil(session, now);
 }
 
 /** What a page reads while it is behind is older than it seems, so it confirms nothing. */

@@ -147,8 +147,8 @@ export class Inbox implements Sink {
     return this.#intake.busyTimes;
   }
 
-  get behindSince(): Instant | undefined {
-    return this.#lateFrames?.behindSince;
+  behindSince(now: Instant): Instant | undefined {
+    return this.#lateFrames?.behindSince(now);
   }
 
   /**

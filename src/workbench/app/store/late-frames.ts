@@ -7,7 +7,7 @@ import type { Intake } from "#workbench/core/history/intake/index.ts";
 import { CATCH_UP_MS } from "#workbench/core/stream/stream-state/index.ts";
 import type { DecodeResult, Frame } from "#viewer/core/protocol/index.ts";
 import type { Delay } from "#workbench/core/stream/recording/index.ts";
-import type { BrowserEnvironment, SourceStatus } from "#viewer/app/socket/index.ts";
+import type { SourceStatus } from "#viewer/app/socket/index.ts";
 import type { SourceClock } from "./source-clock.ts";
 
 /**
@@ -18,21 +18,16 @@ const BEHIND_MS = 5_000;
 /** Adding up the stalls is too slow for every frame. */
 const REVIEW_MS = 250;
 
-/** How long ago the sockets began to bring more than the page reads, if that has lasted. */
-export function overloadMsOf(environment: BrowserEnvironment): number | undefined {
-  const overload = environment.findOverload?.();
-  if (overload === undefined || overload.to - overload.from < BEHIND_MS) return undefined;
-  return environment.now() - overload.from;
-}
-
 export class LateFrames {
   readonly #clock: SourceClock;
   readonly #intake: Intake<SourceStatus>;
-  /** When the last gap ended, while the frames that waited in it are being read. */
-  #wokeAt: Instant | undefined;
+  /** The last gap, while the frames that waited in it are being read. */
+  #gap: Delay | undefined;
+  /** When the page began to read the frames that waited in its last stall. */
+  #readingSince = -Infinity;
   #reviewedAt = -Infinity;
   readonly #onDelay: (delay: Delay) => void;
-  /** The time in which frames have come faster than they were read, up to the last of them. */
+  /** The time in which frames were read long after they came, up to the last of them. */
   #lag: { readonly since: Instant; until: Instant } | undefined;
 
   constructor(clock: SourceClock, intake: Intake<SourceStatus>, onDelay: (delay: Delay) => void) {
@@ -42,8 +37,11 @@ export class LateFrames {
   }
 
   /** Since when the page has been behind, if nothing says by how much. */
-  get behindSince(): Instant | undefined {
-    return this.#clock.overloadMs() === undefined ? undefined : this.#lag?.since;
+  behindSince(now: Instant): Instant | undefined {
+    const clock = this.#clock;
+    const isReading = clock.queuedMs >= BEHIND_MS && clock.stalledSince(now) < this.#reviewedAt;
+    const isBehind = isReading || clock.overloadMs(BEHIND_MS) !== undefined;
+    return isBehind ? (this.#lag ?? this.#gap)?.since : undefined;
   }
 
   /** Call this before the connection changes. */
@@ -65,14 +63,13 @@ export class LateFrames {
     if (hasMergedViews && gapSince !== undefined) clock.restart(at);
     const frame = clock.date(arrived, messages);
     const goesByArrival = hasMergedViews || !clock.isDated;
-    if (isReviewDue) this.#reviewLag(goesByArrival, frame.at);
+    const since = isReviewDue && goesByArrival ? clock.stalledSince(at) : at;
+    if (isReviewDue) this.#reviewLag(goesByArrival, since, frame.at);
     if (goesByArrival && gapSince !== undefined && messages.some(({ ok }) => ok)) {
-      this.#onDelay({ kind: "stall", since: gapSince, at: frame.at });
-      this.#wokeAt = frame.at;
-    } else if (goesByArrival && isReviewDue && this.#lag === undefined) {
-      const since = clock.stalledSince(at, CATCH_UP_MS);
-      const followsGap = this.#wokeAt !== undefined && at - since >= BEHIND_MS;
-      if (since < frame.at && !followsGap) this.#onDelay({ kind: "busy", since, at: frame.at });
+      this.#gap = { kind: "stall", since: gapSince, at: frame.at };
+      this.#onDelay(this.#gap);
+    } else if (since < frame.at) {
+      this.#onDelay({ kind: "busy", since, at: frame.at });
     }
 
     if (isReviewDue) this.#prolongCatchingUp(frame.at);
@@ -85,21 +82,25 @@ export class LateFrames {
     return frame;
   }
 
-  #reviewLag(goesByArrival: boolean, at: Instant): void {
-    const overloadMs = goesByArrival ? this.#clock.overloadMs() : undefined;
-    if (overloadMs === undefined) {
-      this.endLag();
-    } else if (this.#lag === undefined) {
-      this.#lag = { since: instant(at - overloadMs), until: at };
-      this.#onDelay({ kind: "behind", since: this.#lag.since, at });
-    }
+  /** A lag is a lasting overload of the sockets, or a long stall whose frames are read slowly. */
+  #reviewLag(goesByArrival: boolean, stalledSince: Instant, at: Instant): void {
+    if (this.#readingSince <= stalledSince) this.#readingSince = at;
+    if (!goesByArrival || this.behindSince(at) === undefined) this.endLag();
+    if (!goesByArrival || this.#lag !== undefined) return;
+
+    const overloadMs = this.#clock.overloadMs(BEHIND_MS);
+    const readsSlowly = this.#clock.queuedMs >= BEHIND_MS && at - this.#readingSince >= CATCH_UP_MS;
+    if (overloadMs === undefined && !readsSlowly) return;
+
+    this.#lag = { since: instant(Math.min(stalledSince, at - (overloadMs ?? 0))), until: at };
+    this.#onDelay({ kind: "behind", since: this.#lag.since, at });
   }
 
   /** If the page has just been stalled for long, returns since when it has read nothing. */
   #gapBefore(at: Instant): Instant | undefined {
     const { lastMessageAt = at } = this.#intake.streamState;
     if (at - lastMessageAt < BEHIND_MS) return undefined;
-    const from = Math.max(lastMessageAt, this.#clock.stalledSince(at, CATCH_UP_MS));
+    const from = Math.max(lastMessageAt, this.#clock.stalledSince(at));
     return at - from < BEHIND_MS ? undefined : instant(from);
   }
 
@@ -111,12 +112,12 @@ export class LateFrames {
 
   /** Further stalls don't count towards the time that the page gets for reading what has waited. */
   #prolongCatchingUp(at: Instant): void {
-    if (this.#wokeAt === undefined) return;
-    const waited = this.#clock.waited(this.#wokeAt, at);
+    if (this.#gap === undefined) return;
+    const waited = this.#clock.waited(this.#gap.at, at);
     if (waited < CATCH_UP_MS) {
       this.#intake.streamState.resumedAt = instant(at - waited);
     } else {
-      this.#wokeAt = undefined;
+      this.#gap = undefined;
     }
   }
 }

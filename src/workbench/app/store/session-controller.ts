@@ -12,7 +12,6 @@ import type { BrowserEnvironment, Close } from "#viewer/app/socket/index.ts";
 import { type LoadRuleChecker, RuleWatch } from "./rule-watch.ts";
 import { outdatedAt } from "./confirmation.ts";
 import { Inbox } from "./inbox.ts";
-import { overloadMsOf } from "./late-frames.ts";
 import { SleepWatch } from "./sleep-watch.ts";
 import { SourceClock } from "./source-clock.ts";
 import type { AppStore } from "./app-store.ts";
@@ -107,9 +106,7 @@ export class SessionController {
     const rules =
       name.type === "simulation" ? undefined : new RuleWatch(this.#loadRules, name.isPrinted);
 
-    const sourceClock = new SourceClock(Date.now, this.#environment.delay, () =>
-      overloadMsOf(this.#environment),
-    );
+    const sourceClock = new SourceClock(Date.now, this.#environment.delay, this.#environment);
     const stopMeasuring = isLive ? this.#environment.measureDelay() : undefined;
     const sleepWatch = isLive ? new SleepWatch(this.#environment) : undefined;
 
@@ -155,8 +152,9 @@ export class SessionController {
       isPaused: () => opened.isPaused?.() ?? false,
       isReplaying: () => opened.isReplaying?.() ?? false,
       waited: (from, now) => sourceClock.waited(from, now),
+      stalledSince: (now) => sourceClock.stalledSince(now),
       busyTimes: inbox.busyTimes,
-      behindSince: () => inbox.behindSince,
+      behindSince: () => inbox.behindSince(opened.now()),
       unansweredSleep: () =>
         sleepWatch?.unansweredSleep(inbox.journal.streamState.status, opened.now()),
       retry: () => opened.retry(),

@@ -99,7 +99,9 @@ export interface Session extends SourceExtras {
   isPaused?(): boolean;
   /** How long a live page has waited for messages since `from`, without its own delays. */
   waited?(from: Instant, now: Instant): Duration;
-  /** When the page read frames that had waited in a short stall. */
+  /** When the last stall of a live page began, while it may be reading what waited in it. */
+  stalledSince?(now: Instant): Instant;
+  /** When the page read frames that had waited in a stall. */
   readonly busyTimes?: BusyTimes;
   /** Since when a live page has read more slowly than frames come, if no `ts` dates them. */
   behindSince?(): Instant | undefined;

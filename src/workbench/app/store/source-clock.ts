@@ -12,6 +12,8 @@ import {
   since,
 } from "#viewer/core/base/index.ts";
 import type { DecodeResult, Frame } from "#viewer/core/protocol/index.ts";
+import type { BrowserEnvironment } from "#viewer/app/socket/index.ts";
+import { CATCH_UP_MS } from "#workbench/core/stream/stream-state/index.ts";
 
 /** A frame that is delayed by less than this counts as on time. */
 const LATE_MS = 250;
@@ -19,6 +21,8 @@ const LATE_MS = 250;
 const STEADY = { withinMs: 100, forMs: 2_000 };
 /** A first frame whose timestamp is this close to our clock was sent just now. */
 const NOW_MS = 2_000;
+
+type Sockets = Pick<BrowserEnvironment, "now" | "findOverload">;
 
 export class SourceClock {
   readonly #unixTime: () => number;
@@ -29,6 +33,7 @@ export class SourceClock {
   /** Since when frames have had about this offset. */
   #steady: { readonly offset: number; readonly since: number } | undefined;
   readonly #delay: OwnDelay | undefined;
+  readonly #sockets: Sockets | undefined;
   #last = 0;
   /** When the last late frame really arrived. */
   #lateArrival = -Infinity;
@@ -41,11 +46,8 @@ export class SourceClock {
   /** The offset of the first frame after the last long pause. */
   #resumedOffset = Infinity;
 
-  /** How long ago the page began to fall behind its sockets. Undefined while it keeps up. */
-  readonly overloadMs: () => number | undefined;
-
-  constructor(unixTime: () => number, delay?: OwnDelay, overloadMs?: () => number | undefined) {
-    this.overloadMs = overloadMs ?? (() => undefined);
+  constructor(unixTime: () => number, delay?: OwnDelay, sockets?: Sockets) {
+    this.#sockets = sockets;
     this.#delay = delay;
     this.#unixTime = unixTime;
   }
@@ -55,9 +57,22 @@ export class SourceClock {
     return this.#isDated;
   }
 
-  /** When the page's last stall began, if it reaches into the last `withinMs`. Otherwise `now`. */
-  stalledSince(now: Instant, withinMs: number): Instant {
-    return instant(now - (this.#delay?.ageOfStall(withinMs) ?? 0));
+  /** For how long the page's tasks have to queue. */
+  get queuedMs(): number {
+    return this.#delay?.queuedMs ?? 0;
+  }
+
+  /** How long ago the sockets began to bring all that the page can read, if that lasted `leastMs`. */
+  overloadMs(leastMs: number): number | undefined {
+    const overload = this.#sockets?.findOverload?.();
+    if (overload === undefined || overload.to - overload.from < leastMs) return undefined;
+    return this.#sockets && this.#sockets.now() - overload.from;
+  }
+
+  /** When the page's last stall began, while it may be reading what waited in it. Otherwise `now`. */
+  stalledSince(now: Instant): Instant {
+    const catchingUpMs = CATCH_UP_MS + (this.overloadMs(0) ?? 0);
+    return instant(now - (this.#delay?.ageOfStall(catchingUpMs) ?? 0));
   }
 
   /** Forgets what is known of the source's clock. No later frame will be dated before `at`. */

@@ -144,6 +144,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   }
 
   #noteStall(since: Instant, at: Instant): void {
+    this.busyTimes.add(since, at);
     this.streamState.isWaiting = false;
     // A pause that is a gap by the source's own pace is noted with that frame.
     if (this.streamState.findGapStart(at) !== undefined) return;

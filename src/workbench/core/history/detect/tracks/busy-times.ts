@@ -1,5 +1,5 @@
 /**
- * The reader's short stalls, each with the time in which it read what had waited.
+ * The reader's stalls, each with the time in which it read what had waited.
  *
  * For example, the page stalls from second 10 to 13. A frame that it reads at 13.1 s came at some
  * time from second 10 on, so it proves nothing that takes longer than until then.
@@ -22,8 +22,8 @@ export class BusyTimes {
       return;
     }
 
-    // A stall is measured from the last tick before it, but frames may have been read since.
-    const wasReading = readAt > since && end - readAt > REVISION_MS;
+    // A stall is measured from the last tick before it, but punctual frames may have come since.
+    const wasReading = readAt > since && end - readAt > REVISION_MS && !this.includes(readAt);
     this.#list.push({ begin: wasReading ? readAt : since, wokeAt: end, end });
     if (this.#list.length > TIMES_LIMIT) this.#list.shift();
   }
