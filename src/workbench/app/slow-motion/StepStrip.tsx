@@ -35,10 +35,7 @@ export function StepStrip({ replay, step: current }: SlowMotion) {
           onClick={() => actions.showStep(index)}
         >
           <StepIcon step={step} />
-          <time>
-            {step.write?.isReported && text.by}
-            {timeText(step)}
-          </time>{" "}
+          <time>{text.time(step)}</time>{" "}
           <bdi>
             <WholeNames text={step.label} />
           </bdi>
@@ -46,11 +43,6 @@ export function StepStrip({ replay, step: current }: SlowMotion) {
       ))}
     </nav>
   );
-}
-
-function timeText({ offset, parts }: ReplayStep): string {
-  const end = parts?.at(-1)?.offset ?? offset;
-  return offset >= 0 && end - offset >= 500 ? text.span(offset, end) : text.offset(offset);
 }
 
 /**

@@ -1,7 +1,10 @@
 /** Tells and replays the write requests of a source that reports no log. */
 import { type Instant, firstIndexWhere } from "#viewer/core/base/index.ts";
 import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
-import type { RequestReplay } from "#workbench/core/history/tell/election-replay/index.ts";
+import {
+  type RequestReplay,
+  withOffsetBounds,
+} from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   describeBurst,
   describeExchange,
@@ -13,7 +16,7 @@ import {
 } from "#workbench/core/history/tell/request-replay/index.ts";
 import type { Cluster } from "#viewer/core/cluster/index.ts";
 import { instantOfRecord } from "#viewer/core/event-log/index.ts";
-import type { Session } from "../store/index.ts";
+import { type Session, sessionHistory } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { type LogNews, NEWS_MS } from "./log-news.ts";
 import { linkClock } from "./step-links.ts";
@@ -59,7 +62,9 @@ export function requestReplayOf(session: Session, at: Instant): RequestReplay | 
 
   const { cluster } = past.at(at);
   const exchange = readExchange(eventLog, request, cluster, session.liveTime());
-  return exchange && replayRequest({ ...exchange, cluster, nameOf: memberNames(session, cluster) });
+  const nameOf = memberNames(session, cluster);
+  const replay = exchange && replayRequest({ ...exchange, cluster, nameOf });
+  return replay && withOffsetBounds(replay, sessionHistory(session).silences.wasReadLate);
 }
 
 /** When the message of this record was received, if it is a write request that has a replay. */

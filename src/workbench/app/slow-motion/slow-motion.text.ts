@@ -1,5 +1,14 @@
 /** Texts around the steps of slow motion. The steps' own words come from `core/history/tell/election-replay`. */
 import { duration, formatDuration } from "#viewer/core/base/index.ts";
+import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+
+const inSeconds = (ms: number): string => (ms / 1000).toFixed(1);
+
+function offsetText(ms: number): string {
+  const size = Math.round(Math.abs(ms));
+  const sign = ms < 0 && size > 0 ? "−" : "+";
+  return size < 1000 ? `${sign}${size} ms` : `${sign}${inSeconds(size)} s`;
+}
 
 export const slowMotionText = {
   name: "Slow motion",
@@ -22,14 +31,17 @@ export const slowMotionText = {
   again: "Again",
   backToLive: "Back to live",
   close: "Close",
-  span: (from: number, to: number) => `+${(from / 1000).toFixed(1)} to ${(to / 1000).toFixed(1)} s`,
-  /** "+126 ms" or "+25.2 s". The sequence has the exact times. */
-  offset(ms: number) {
-    const size = Math.round(Math.abs(ms));
-    const sign = ms < 0 && size > 0 ? "−" : "+";
-    return size < 1000 ? `${sign}${size} ms` : `${sign}${(size / 1000).toFixed(1)} s`;
+  /** "+126 ms", "+1.0 to 4.2 s" or "by +25.2 s". The sequence has the exact times. */
+  time(step: ReplayStep): string {
+    const { offset, write } = step;
+    const { offset: end, offsetBound = step.offsetBound } = step.parts?.at(-1) ?? step;
+    if (offsetBound === "none") return "?";
+    if (offsetBound !== undefined) return `by ${offsetText(Math.max(offset, end))}`;
+
+    const isSpan = offset >= 0 && end - offset >= 500;
+    const time = isSpan ? `+${inSeconds(offset)} to ${inSeconds(end)} s` : offsetText(offset);
+    return write?.isReported ? `by ${time}` : time;
   },
-  by: "by ",
   timesAsReceived: "times as received",
   waited: (ms: number) =>
     ms < 1 ? "within 1 ms of the request" : `${formatDuration(duration(ms))} after the request`,

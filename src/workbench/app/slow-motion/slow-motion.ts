@@ -5,6 +5,7 @@ import {
   type ElectionReplay,
   type Replay,
   replayElection,
+  withOffsetBounds,
   withTimerStep,
 } from "#workbench/core/history/tell/election-replay/index.ts";
 import type { EntryId } from "#workbench/core/stream/replicated-log/index.ts";
@@ -25,8 +26,12 @@ export function sessionElections(session: Session): readonly Election[] {
 export function replayOf(session: Session, span: Election): ElectionReplay | undefined {
   const { cluster } = session.journal.streamState;
   const nameOf = memberNames(session, cluster);
-  const replay = replayElection(session.fullEventLog, cluster, span, nameOf);
-  return replay && session.timers ? withTimerStep(replay, session.timers, nameOf) : replay;
+  const { wasReadLate } = sessionHistory(session).silences;
+  const replay = replayElection(session.fullEventLog, cluster, span, nameOf, wasReadLate);
+  if (replay === undefined) return undefined;
+
+  const timed = session.timers && withTimerStep(replay, session.timers, nameOf, wasReadLate);
+  return withOffsetBounds(timed ?? replay, wasReadLate);
 }
 
 /**

@@ -1,7 +1,10 @@
 /** Replays the writes and the returns of the open source. The page loads this on first use. */
 import type { Instant } from "#viewer/core/base/index.ts";
 import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
-import type { WriteReplay } from "#workbench/core/history/tell/election-replay/index.ts";
+import {
+  type WriteReplay,
+  withOffsetBounds,
+} from "#workbench/core/history/tell/election-replay/index.ts";
 import {
   type ReturnReplay,
   replayReturn,
@@ -20,7 +23,7 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
   const nameOf = memberNames(session, cluster);
   const elections = wonElections(session);
 
-  return replayWrite(entry, {
+  const replay = replayWrite(entry, {
     slides: new SlideSource(session.journal, replicatedLogOf(session)),
     eventLog: session.fullEventLog,
     cluster,
@@ -29,6 +32,7 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
     partitionAt: (then, at) => toldPartitionAt(session, then, at),
     isSkipped: serialMarksOf(requestsOf(cluster), entry).isSkipped === true,
   });
+  return replay && withOffsetBounds(replay, sessionHistory(session).silences.wasReadLate);
 }
 
 /** The replay of the return that was completed at this instant. */
@@ -39,7 +43,9 @@ export function returnReplayOf(session: Session, at: Instant): ReturnReplay | un
   if (found?.at !== at || at < new PastStreamState(journal).from) return undefined;
 
   const nameOf = memberNames(session, journal.streamState.cluster);
-  return replayReturn(found, { slides: new SlideSource(journal, history), eventLog, nameOf });
+  const slides = new SlideSource(journal, history);
+  const replay = replayReturn(found, { slides, eventLog, nameOf });
+  return replay && withOffsetBounds(replay, sessionHistory(session).silences.wasReadLate);
 }
 
 function wonElections(session: Session): readonly WonElection[] {

@@ -313,11 +313,13 @@ function describeInstant(
   pointed?: Problem,
 ): string {
   const confirmedTime = source.confirmedTime?.() ?? liveTime;
+  const { groups, hasNow, history } = source;
+  const isUnread = history.silences.wasReadLate(instant(at));
   return instantText(
     timeline,
     incidents,
     at,
-    { liveTime, confirmedTime, problems, pointed, groups: source.groups, hasNow: source.hasNow },
+    { liveTime, confirmedTime, problems, pointed, groups, hasNow, isUnread },
     source.dayShiftAt?.(instant(at)),
   );
 }

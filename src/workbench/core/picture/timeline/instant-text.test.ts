@@ -19,12 +19,12 @@ const update = (uuid: string, state: string): Message => ({
 });
 
 /** The messages come half a second apart; the line is read half a second after the last. */
-function after(messages: readonly Message[], confirmedTime?: number) {
+function after(messages: readonly Message[], confirmedTime?: number, isUnread = false) {
   const fixture = createTimelineFixture();
   for (const [index, message] of messages.entries()) fixture.receive({ at: index * 500, message });
   const liveTime = messages.length * 500;
   const { timeline, marks } = read(fixture, liveTime);
-  const text = instantText(timeline, marks, liveTime, { liveTime, confirmedTime });
+  const text = instantText(timeline, marks, liveTime, { liveTime, confirmedTime, isUnread });
   return { line: text.replace(/^\S+ · /, ""), cluster: fixture.known.cluster };
 }
 
@@ -44,7 +44,7 @@ describe("the line above the timeline", () => {
     [{ a: "leader", b: "follower", c: "follower|isolated" }, "a leads · c is cut off"],
     [
       { a: "leader|isolated", b: "follower", c: "follower" },
-      "no working leader for 500 ms · a is cut off",
+      "no working leader for 500 ms or longer · a is cut off",
     ],
     [
       { a: "leader|isolated", b: "unreachable", c: "unreachable" },
@@ -67,10 +67,25 @@ describe("the line above the timeline", () => {
     expect(after([stateOf({ a: "leader" })], 0).line).toBe("no data: what happened is not known");
   });
 
+  const LOSS = [stateOf({ a: "leader", b: "follower", c: "follower" }), update("a", "inactive")];
+  const LOST = [stateOf({ a: "inactive", b: "follower", c: "follower" })];
+
+  it.each([
+    ["no leader for 500 ms", LOSS, false],
+    ["no leader for 500 ms or less", LOSS, true],
+    ["no leader for 500 ms or longer", LOST, false],
+    ["no leader", LOST, true],
+  ])(
+    "bounds an outage that began unseen, or whose end may be unread: %s",
+    (words, messages, isUnread) => {
+      expect(after(messages, undefined, isUnread).line).toBe(`${words} · a is down`);
+    },
+  );
+
   const NO_MAJORITY = stateOf({ a: "follower", b: "inactive", c: "inactive" });
 
   it.each([
-    [NO_MAJORITY, "no leader for 500 ms · no majority · b and c are down"],
+    [NO_MAJORITY, "no leader for 500 ms or longer · no majority · b and c are down"],
     [update("b", "unreachable"), "leader not known · c is down · 1 of 3 not known"],
   ])("says at a recording's last instant what its last message left: %#", (last, line) => {
     expect(atEnd([NO_MAJORITY, last]).line).toBe(line);

@@ -3,19 +3,14 @@
  * source reported.
  */
 import { type DayShift, clockText } from "../axis/ticks.ts";
-import {
-  compareNames,
-  countOf,
-  duration,
-  groupBy,
-  formatDuration,
-} from "#viewer/core/base/index.ts";
+import { compareNames, countOf, duration, groupBy } from "#viewer/core/base/index.ts";
 import { type TimelineIncidents, rangeAt } from "./timeline-incidents.ts";
 import type { Problem } from "#viewer/core/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
 import { NO_PROBLEMS, problemsAt } from "./timeline-problems.ts";
 import type { Timeline } from "./read-timeline.ts";
 import type { TimelineInput } from "./compose-timeline.ts";
+import { boundOf, lengthText } from "../../history/detect/incidents/index.ts";
 import {
   CUT_OFF,
   STATUS_BY_PRIORITY,
@@ -40,6 +35,8 @@ interface InstantInput extends Pick<
    * instant, since a band can be wider than its time.
    */
   readonly pointed?: Problem | undefined;
+  /** The page had yet to read what came before the instant, such as the end of an outage. */
+  readonly isUnread?: boolean;
 }
 
 /**
@@ -53,11 +50,11 @@ export function instantText(
   input: InstantInput,
   dayShift?: DayShift,
 ): string {
-  const { liveTime, confirmedTime = liveTime, problems = NO_PROBLEMS, pointed, groups } = input;
+  const { liveTime, confirmedTime = liveTime, problems = NO_PROBLEMS, pointed } = input;
   const later = input.hasNow === false ? "after the end" : "not yet";
   const blind = at > liveTime ? later : blindText(timeline, incidents, at, confirmedTime);
   const ongoing = [...new Set([...(pointed ? [pointed] : []), ...problemsAt(problems, at)])];
-  const facts = blind === undefined ? factsAt(timeline, incidents, at, ongoing, groups) : [blind];
+  const facts = blind === undefined ? factsAt(timeline, incidents, at, ongoing, input) : [blind];
   return [clockText(at, dayShift), ...facts].join(" · ");
 }
 
@@ -90,7 +87,7 @@ function factsAt(
   incidents: TimelineIncidents,
   at: number,
   problems: readonly Problem[],
-  groups: TimelineInput["groups"],
+  { groups, isUnread = false }: InstantInput,
 ): readonly string[] {
   const nodes = timeline.lanes.flatMap(({ uuid, name, track }): readonly NodeAt[] => {
     const index = track.indexAt(at);
@@ -112,8 +109,7 @@ function factsAt(
   const withStatus = (code: number): readonly NodeAt[] =>
     nodes.filter(({ status }) => status === code);
   const minority = rangeAt(incidents["quorum-lost"], at)?.text;
-  const outage = rangeAt(incidents.leaderless, at);
-  const leaderless = outage && `${outage.text} for ${formatDuration(duration(at - outage.begin))}`;
+  const leaderless = outageText(incidents, at, isUnread);
   const alike = [...groupBy(problems, problemLabel)].slice(0, MOST_PROBLEMS);
   const told = alike.flatMap(([, some]) => some);
 
@@ -156,6 +152,22 @@ function factsAt(
     ...(troubles.length > 0 ? troubles : [`${countOf(nodes.length, "node")} up`]),
     ...(candidates.length > NAMES ? [`${candidates.length} candidates`] : candidates),
   ];
+}
+
+/** Says for how long there has been no leader at an instant, as far as that is known. */
+function outageText(
+  { leaderless }: TimelineIncidents,
+  at: number,
+  isUnread: boolean,
+): string | undefined {
+  const outage = rangeAt(leaderless, at);
+  if (outage === undefined) return undefined;
+
+  const bound = boundOf([
+    { ...(!outage.beginsExactly && { beganUnseen: true }), ...(isUnread && { endedUnseen: true }) },
+  ]);
+  const length = lengthText(duration(at - outage.begin), bound);
+  return length === "" ? outage.text : `${outage.text} for ${length}`;
 }
 
 /** Names the members that have a problem, followed by its label: “etcd-1 crashed: disk full”. */

@@ -5,6 +5,7 @@ import {
   type Bound,
   type Incident,
   boundOf,
+  hasExactBeginning,
   kindOf,
 } from "../../history/detect/incidents/index.ts";
 
@@ -20,6 +21,7 @@ interface TimeRanges {
   readonly includesEnd: readonly boolean[];
   readonly texts: readonly string[];
   readonly bounds: readonly Bound[];
+  readonly beginsExactly: readonly boolean[];
   /** Whether a test caused the incident on purpose. It is then shown, but not as an alarm. */
   readonly isExpected: readonly boolean[];
 }
@@ -44,6 +46,7 @@ export function timelineIncidentsOf(
     const isExpected: boolean[] = [];
     const texts: string[] = [];
     const bounds: Bound[] = [];
+    const beginsExactly: boolean[] = [];
     for (const incident of incidents) {
       const band = kindOf(incident).band?.(incident);
       if (band?.look !== type) continue;
@@ -56,10 +59,11 @@ export function timelineIncidentsOf(
       includesEnd.push(end === undefined || (cutOff === true && !("endsInDoubt" in incident)));
       texts.push(band.text);
       bounds.push(boundOf([end === undefined ? { cutOff: true } : incident]));
+      beginsExactly.push(hasExactBeginning(incident));
       isExpected.push(expects?.(incident) === true);
     }
 
-    return { begins, ends, includesEnd, texts, bounds, isExpected };
+    return { begins, ends, includesEnd, texts, bounds, beginsExactly, isExpected };
   };
 
   return {
@@ -79,12 +83,15 @@ export function firstEndingAfter({ ends }: TimeRanges, at: number): number {
 export function rangeAt(
   ranges: TimeRanges,
   at: number,
-): { readonly begin: number; readonly text: string } | undefined {
+): { readonly begin: number; readonly beginsExactly: boolean; readonly text: string } | undefined {
   const { begins, ends, includesEnd, texts } = ranges;
   const next = firstEndingAfter(ranges, at);
   const index = (begins[next] ?? Infinity) <= at ? next : next - 1;
   const isIn = index === next || (ends[index] === at && includesEnd[index] === true);
-  return isIn ? { begin: begins[index] ?? at, text: texts[index] ?? "" } : undefined;
+  if (!isIn) return undefined;
+
+  const beginsExactly = ranges.beginsExactly[index] === true;
+  return { begin: begins[index] ?? at, beginsExactly, text: texts[index] ?? "" };
 }
 
 /**

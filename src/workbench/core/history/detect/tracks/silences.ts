@@ -70,7 +70,11 @@ export class Silences {
     return silence && since(silence.begin, silence.end);
   }
 
-  /** If what was read at this instant may have waited in a short stall, returns that time. */
+  /** Whether what was read at this instant may have waited for the reader. */
+  readonly wasReadLate = (at: Instant): boolean =>
+    (this.#stallBefore(at) ?? this.#findCause(at))?.isLag === true;
+
+  /** If what was read at this instant may have waited in a stall, returns that time. */
   #stallBefore(at: Instant): Silence | undefined {
     const begin = this.busyTimes?.earliest(at) ?? at;
     return begin < at ? { begin, end: at, isLag: true } : undefined;

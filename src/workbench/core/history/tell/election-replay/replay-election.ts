@@ -37,6 +37,7 @@ import { foldPhase } from "./folded-steps.ts";
 import { type Round, judgeRound, withRounds } from "./joined-failures.ts";
 import { findLosers } from "./losers.ts";
 import { describeAbsence, tellNews } from "./news.ts";
+import type { WasReadLate } from "./offset-bounds.ts";
 import { findPhases } from "./phases.ts";
 import { ElectionState } from "./election-state.ts";
 import {
@@ -71,6 +72,7 @@ export function replayElection(
   cluster: Cluster,
   span: Election,
   nameOf: NameOfUuid,
+  wasReadLate: WasReadLate = () => false,
 ): ElectionReplay | undefined {
   const records = readElection(eventLog, cluster, span);
   const campaigns = findCampaigns(records, cluster.origin);
@@ -111,7 +113,7 @@ export function replayElection(
     isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_REPORT_MS,
     steps,
     folded: [...(cause ? [cause] : []), ...folded],
-    sections: createSections(shown, steps, rounds, isAside, context),
+    sections: createSections(shown, steps, rounds, isAside, context, wasReadLate),
     isTimedAsReceived: !isStamped,
     turnsOnLogs: context.state.ahead.size > 0,
     votes: countVotes(all),

@@ -2,10 +2,11 @@
  * Divides the single steps of an election into sections, one for each term, and says how each term
  * ended. For example: "Term 1: a led", "Term 2: nobody won", "Term 3: won in 12 ms".
  */
-import { duration, formatDuration } from "#viewer/core/base/index.ts";
-import type { NameOfUuid } from "../../detect/incidents/index.ts";
+import { duration } from "#viewer/core/base/index.ts";
+import { type NameOfUuid, boundOf, lengthText } from "../../detect/incidents/index.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { type Round, describeRun } from "./joined-failures.ts";
+import type { WasReadLate } from "./offset-bounds.ts";
 import type { ReplaySection, ReplayStep } from "./replay.ts";
 import type { WordingContext } from "./step-text.ts";
 
@@ -18,6 +19,7 @@ export function createSections(
   rounds: readonly Round[],
   isAside: (draft: StepDraft) => boolean,
   { state, span, nameOf }: WordingContext,
+  wasReadLate: WasReadLate,
 ): readonly ReplaySection[] {
   const { leader, win } = state.records;
   const ledTerm = leader?.raft?.term;
@@ -33,7 +35,7 @@ export function createSections(
     if (leader !== undefined && term === ledTerm) {
       return { outcome: `${nameOf(leader.uuid)} led`, reason: "" };
     }
-    if (term === wonTerm) return describeWin(steps[first], steps.at(-1));
+    if (term === wonTerm) return describeWin(steps[first], steps.at(-1), wasReadLate);
     const isOpen = span.to === undefined && !state.byTerm.has(term + 1);
     const round = rounds.find((each) => each.term === term && !each.isOpen);
     return isOpen ? { outcome: "no winner yet", reason: "" } : describeFailure(round, nameOf);
@@ -55,10 +57,22 @@ export function createSections(
   return sections;
 }
 
-function describeWin(first: ReplayStep | undefined, last: ReplayStep | undefined): Ending {
+function describeWin(
+  first: ReplayStep | undefined,
+  last: ReplayStep | undefined,
+  wasReadLate: WasReadLate,
+): Ending {
   const tookMs = (last?.offset ?? 0) - (first?.offset ?? 0);
+  const bound = boundOf([
+    {
+      ...(first && wasReadLate(first.at) && { beganUnseen: true }),
+      ...(last && wasReadLate(last.at) && { endedUnseen: true }),
+    },
+  ]);
+  const length = tookMs >= 1 ? lengthText(duration(tookMs), bound) : "";
+
   return {
-    outcome: tookMs >= 1 ? `won in ${formatDuration(duration(tookMs))}` : "won",
+    outcome: length === "" ? "won" : `won in ${length}`,
     reason: `${last?.headline} ${last?.explanation}`,
   };
 }

@@ -13,6 +13,7 @@ import type { ElectionTimers } from "../../../stream/stream-state/index.ts";
 import { electionKindOf, habitsOf, hasElectionTimer } from "#viewer/core/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { withStepBefore } from "./added-step.ts";
+import type { WasReadLate } from "./offset-bounds.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import type { TimerRace, KnownTimer } from "#viewer/core/picture/overlays/index.ts";
 
@@ -23,13 +24,14 @@ export function withTimerStep(
   replay: ElectionReplay,
   timers: ElectionTimers,
   nameOf: NameOfUuid,
+  wasReadLate: WasReadLate = () => false,
 ): ElectionReplay {
   const { steps, span } = replay;
   if (span.lost?.transferredTo !== undefined || steps.some(isHandover)) return replay;
 
   const describeFirst: TimeoutWording = (node, moment) => {
     const name = nameOf(node.uuid);
-    const silence = describeSilence(node, moment, timers, nameOf);
+    const silence = describeSilence(node, moment, timers, nameOf, wasReadLate);
     if (silence !== undefined) return { headline: `${name} times out.`, explanation: silence };
 
     const timer = timerEndingIn(node, moment, timers);
@@ -144,11 +146,13 @@ function describeSilence(
   { cluster, at }: Moment,
   timers: ElectionTimers,
   nameOf: NameOfUuid,
+  wasReadLate: WasReadLate,
 ): string | undefined {
   const last = timers.timerAt(node, cluster, at)
     ? undefined
     : timers.heartbeatAt(node, cluster, at);
   if (last === undefined || at < last.overdueAt) return undefined;
+  if (wasReadLate(last.reportedAt) || wasReadLate(at)) return undefined;
 
   const waited = formatDuration(duration(Math.round((at - last.reportedAt) / 100) * 100));
   const caller = cluster.nodes.get(last.caller);

@@ -32,7 +32,7 @@ export interface PlacedRow extends RowMarks {
   readonly look: string;
   /** The y of the row's middle. */
   readonly y: number;
-  /** The time that is written beside the row; empty for a pause. */
+  /** The time that is written beside the row; empty for a pause, and for a step that was read late. */
   readonly time: string;
   /** A sentence that describes the row. */
   readonly text: string;
@@ -84,7 +84,7 @@ export function composeRows(input: SequenceInput, view: RowsInput): RowsScene {
       ...placeMarks(row, text, area),
       look: looksOf(input.eventLog.kinds)(row.messages?.event.details ?? ""),
       y: yOf(index + 0.5),
-      time: row.isPause ? "" : time,
+      time: row.isPause || row.step?.offsetBound ? "" : time,
       text,
       isOutlined: row === outlined,
       isPale: index >= begun || isFilteredOut(row, input),
