@@ -110,7 +110,7 @@ test("a page that reads more slowly than frames come is behind, and times nothin
 }) => {
   await context.addInitScript(() => {
     localStorage.setItem("raftglass.panel.live", "true");
-    const pace = { frameMs: 0.2 };
+    const pace = { frameMs: 20 };
 
     class SlowSocket extends WebSocket {
       constructor(url: string, protocols?: string[]) {
@@ -127,27 +127,26 @@ test("a page that reads more slowly than frames come is behind, and times nothin
 
   const exporter = await Exporter.open();
   const command = await Command.start("show", exporter.address, "--port=0", "--export-port=0");
-  const flood = (count: number): void => {
-    for (let sent = 0; sent < count; sent += 1) {
-      exporter.send(event(node(3).uuid, node(4).uuid, "write-request"));
-    }
-  };
+
+  // Few long frames fill the socket too, and their number doesn't make a slow machine slower.
+  const write = event(node(3).uuid, node(4).uuid, "write-request").padEnd(8_000);
+  const writes = (count: number): readonly string[] => Array.from({ length: count }, () => write);
 
   try {
     await page.goto(command.page);
     await expect(page.getByRole("banner")).toContainText("leads");
 
-    flood(40_000);
-    exporter.send(nodechange("update", node(1, "inactive")));
-    flood(5_000);
-    exporter.send(nodechange("update", node(2, "leader")));
-    await expect(page.getByText(/^This page has been behind for/).first()).toBeVisible({
-      timeout: 60_000,
-    });
+    // The page reads at most 50 frames a second, so it stays behind until the test has seen that.
+    exporter.send(...writes(400));
+    exporter.beat(100, () => writes(6));
+    await expect(page.getByText(/^This page has been behind for/).first()).toBeVisible();
     await expect(page.locator(".pill")).toContainText("Behind");
 
+    exporter.quiet();
+    exporter.send(nodechange("update", node(1, "inactive")), ...writes(50));
+    exporter.send(nodechange("update", node(2, "leader")));
     await page.evaluate("pace.frameMs = 0");
-    await expect(page.getByRole("banner")).toContainText("node-2 leads", { timeout: 60_000 });
+    await expect(page.getByRole("banner")).toContainText("node-2 leads");
     await expect(page.locator(".pill")).toContainText("Live");
     const card = page.locator(".card", { hasText: "while the page was behind" }).first();
     await expect(card.getByRole("heading")).toHaveText("No leader");
