@@ -116,18 +116,15 @@ test("a reload keeps the recorded lecture's slide", async ({ page }) => {
   await countAnswers(page);
   await page.goto(`${await serve()}#/3`);
   const slide = () => page.evaluate<string>("frameInView()?.contentDocument.URL");
-  for (let presses = 0; presses < 3; presses++) await press(page, page, "PageDown");
-  const before = await slide();
-  await press(page, page, "PageDown");
-  await expect.poll(slide).not.toBe(before);
-  const last = await slide();
+  for (let presses = 0; presses < 4; presses++) await press(page, page, "PageDown");
+  await expect.poll(slide).toContain("&slide=terms");
 
   await page.reload();
-  await expect.poll(slide).toBe(last);
+  await expect.poll(slide).toContain("&slide=terms");
   await page.waitForFunction("silent.size === 0");
   await expect(frameOf(page).locator("canvas").first()).toBeAttached();
   await press(page, page, "PageUp");
-  await expect.poll(slide).toBe(before);
+  await expect.poll(slide).toContain("&slide=timers");
 });
 
 async function expectToPassFrames(page: Page): Promise<void> {
