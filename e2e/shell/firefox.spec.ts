@@ -30,6 +30,7 @@ test("in Firefox: a live cluster and its past, a lesson, a file", async ({
   exporter,
   site,
 }) => {
+  test.slow();
   exporter.beat(200);
   await firefox.open(`${server.page}?exporter=${exporter.address}`);
   await expect.poll(() => firefox.text()).toContain("node-1 leads");

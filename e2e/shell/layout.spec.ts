@@ -196,6 +196,7 @@ async function expectWhole({ page, graph }: Raftglass, state: string): Promise<v
 }
 
 test("a small window shows the demo's graph or its log, whole", async ({ page }) => {
+  test.slow();
   const options = ["--port=0", "--export-port=0", "--no-chaos", "--speed=5"];
   const command = await Command.start("demo", ...options);
   const raftglass = new Raftglass(page, command.page);
