@@ -99,6 +99,18 @@ it("does not date a stall from an earlier one, after which the source was quiet"
   expect(session().behindSince?.()).toBeUndefined();
 });
 
+it("does not take its stall for a time without change", () => {
+  const { environment, change, seen } = watchExporter();
+  change("c", "inactive");
+  environment.pass(2_000);
+  environment.time += 3_000;
+  environment.pass(0);
+  expect(seen().sentence).not.toContain("No change");
+
+  environment.pass(2_000);
+  expect(seen().sentence).toContain("No change for 7 s");
+});
+
 describe("a frame that is read seconds after a stall", () => {
   const earliestOf = ({ session }: ReturnType<typeof watch>) =>
     session().busyTimes!.earliest(session().liveTime());

@@ -92,5 +92,8 @@ const IDLE_MS = 4_000;
 export function idleSince(state: AppState, now: Instant): Instant | undefined {
   const { session, usualInterval, cluster, lastMessageAt = now } = state;
   if (session?.name.type !== "live" || !mayBeIdle(usualInterval, cluster)) return undefined;
-  return since(lastMessageAt, now) < IDLE_MS ? undefined : lastMessageAt;
+
+  // A change that came in a stall may be unread.
+  const listenedUntil = session.stalledSince?.(now) ?? now;
+  return listenedUntil - lastMessageAt < IDLE_MS ? undefined : lastMessageAt;
 }
