@@ -86,7 +86,7 @@ export async function watched(
 
   // The instant of the first failure is where the key goes.
   await timeline.press("PageUp");
-  const failure = / · no leader for 0 ms · node-1 is down$/;
+  const failure = / · no leader · node-1 is down$/;
   await whileClockRuns(page, (soon) =>
     expect(timeline).toHaveAttribute("aria-valuetext", failure, soon),
   );

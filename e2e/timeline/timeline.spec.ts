@@ -45,7 +45,7 @@ test("a click shows that instant, and one behind the present is live again", asy
   await showAll();
   const none = await at(failed + 1_000);
   await page.mouse.click(none.x, none.y);
-  const noLeader = /no leader for \S+ m?s · node-1 is down$/;
+  const noLeader = /no leader for \S+ m?s or longer · node-1 is down$/;
   await whileClockRuns(page, (soon) =>
     expect(timeline).toHaveAttribute("aria-valuetext", noLeader, soon),
   );
