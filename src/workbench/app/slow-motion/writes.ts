@@ -26,7 +26,6 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
   const replay = replayWrite(entry, {
     slides: new SlideSource(session.journal, replicatedLogOf(session)),
     eventLog: session.fullEventLog,
-    cluster,
     elections,
     nameOf,
     partitionAt: (then, at) => toldPartitionAt(session, then, at),

@@ -47,9 +47,8 @@ function write(others: Record<string, string>, accepting: readonly string[], ori
   }
 
   const replay = (index = 2) => {
-    const { cluster } = inbox.journal.streamState;
     const slides = new SlideSource(inbox.journal, history);
-    const source = { slides, eventLog, cluster, elections, nameOf: String };
+    const source = { slides, eventLog, elections, nameOf: String };
     return replayWrite({ index, term: 1 }, source);
   };
 
@@ -79,6 +78,14 @@ it("gives only a latest time for a commit that is known from an exporter's past"
   next({ type: "state", nodes: [], origin: { kind: "pfsd" } });
   expect(step("sent")?.write?.isReported).toBe(false);
   expect(step("committed")?.write?.isReported).toBe(true);
+});
+
+it("keeps the time of a commit that was watched before an exporter's past came", () => {
+  const { next, report, step } = write(THREE, []);
+  report("a", "leader", { commitIndex: 2 });
+  next({ type: "state", nodes: [], origin: { kind: "pfsd", abridged: true } });
+  next({ type: "state", nodes: [], origin: { kind: "pfsd" } });
+  expect(step("committed")?.write?.isReported).toBe(false);
 });
 
 it("says that two of four are no majority", () => {
