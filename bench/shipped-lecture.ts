@@ -10,15 +10,14 @@ const RUNS = sized({ tiny: 1, short: 3, full: 7 });
 const PAGE = fileURLToPath(new URL("../../page/", import.meta.url));
 const STEP = ".step-sentence";
 
-/** Runs in the page. Notes the time of the first frame that has such an element. */
+/** Runs in the page. Notes when such an element has been drawn, with the graph if there is one. */
 function meterFirstFrame(selector: string): void {
   window.delays = [];
+  const has = (each: string): boolean => document.querySelector(each) !== null;
+  const note = (): void => void window.delays.push(performance.now());
   const look = (): void => {
-    if (document.querySelector(selector) === null) {
-      requestAnimationFrame(look);
-    } else {
-      window.delays.push(performance.now());
-    }
+    const isDrawn = has(selector) && (!has("#graph") || window.raftglass.frames > 0);
+    requestAnimationFrame(isDrawn ? note : look);
   };
   requestAnimationFrame(look);
 }
