@@ -12,7 +12,7 @@ test.use({ viewport: { width: 1_280, height: 720 } });
 
 const CLASSROOM = pathToFileURL("dist/raftglass-classroom.html").href;
 const FIRST = "One server can crash, so we keep our files on five";
-/** A link to a chapter waits until the whole recording has been read. */
+/** A chapter waits until its part of the recording has been read. */
 const READING = { timeout: 120_000 };
 
 const sentence = (page: Page) => page.locator(".step-sentence");

@@ -10,6 +10,7 @@ import { replicatedLogOf } from "../store/replicated-log.ts";
 import type { ResumePoint } from "./resume-point.ts";
 import { captureText } from "./capture.text.ts";
 import { type EarlierSession, ROUNDING_MS } from "./earlier-session.ts";
+import { checkPostponedRules } from "./postponed-rules.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import { holdsFrame } from "./saved-lines.ts";
 import { TimeSlices } from "./time-slices.ts";
@@ -91,24 +92,12 @@ export class SessionReplay {
     } finally {
       this.#loading?.end();
       if (!this.#isClosed) onEnd(this.#endAfter(played));
-      if (session !== undefined) void this.#checkRules(session, slices);
+      // The page connects and draws first, because the rules would add a quarter to the wait.
+      if (session !== undefined) void checkPostponedRules(session, slices, () => this.#isClosed);
     }
 
     // Render the panels in this task. Otherwise they would share one with the graph's first picture.
     if (!this.#isClosed) session?.showLive();
-  }
-
-  /** The page connects and draws first, because the rules would add a quarter to the wait. */
-  async #checkRules(session: Session, slices: TimeSlices): Promise<void> {
-    const { ruleWatch, brokenRules = [], testFaults = [] } = session;
-    if (ruleWatch === undefined) return;
-    while (ruleWatch.isPostponed) {
-      await slices.next();
-      if (this.#isClosed) return;
-      while (ruleWatch.isPostponed && !slices.isUsedUp) ruleWatch.checkNext();
-    }
-
-    if (brokenRules.length + testFaults.length > 0) session.showLive();
   }
 
   #showProgress(letters: number): void {

@@ -3,7 +3,8 @@ import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { PastStreamState } from "#workbench/core/history/playhead/index.ts";
 import type { Replay, ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
 import { REACTION_MS } from "#viewer/core/protocol/index.ts";
-import { replayOf, sessionElections } from "../slow-motion/index.ts";
+import type { readAddress } from "../browser/index.ts";
+import { isRead, replayOf, sessionElections } from "../slow-motion/index.ts";
 import { returnReplayOf, writeReplayOf } from "../slow-motion/writes.ts";
 import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
@@ -11,6 +12,8 @@ import { CHAPTERS, type Chapter, type Slide } from "./chapters.ts";
 import { type ScriptedStep, drawSlides } from "./slide-picture.ts";
 
 const DAY_MS = 86_400_000;
+
+type ReplayAddress = Pick<ReturnType<typeof readAddress>, "election" | "write" | "return">;
 
 /** The replay that a chapter follows. Where it follows none, this has a picture for each slide. */
 export function findReplay(session: Session, chapter: Chapter): Replay | undefined {
@@ -49,10 +52,34 @@ function findStills(session: Session, chapter: Chapter): Replay {
   };
 }
 
-/** How many chapters can be given of a recording that is still being read: each needs to be whole. */
-export function countEarlyChapters(session: Session): number {
-  const secondAct = CHAPTERS.findIndex(({ time }) => time !== CHAPTERS[0]?.time);
-  return session.liveTime() >= instantOf(session, CHAPTERS[secondAct]?.time ?? "") ? secondAct : 0;
+/** Whether enough of the recording has been read for this chapter. */
+export function isChapterRead(session: Session, { until }: Chapter): boolean {
+  return isRead(session) || session.liveTime() >= instantOf(session, until);
+}
+
+/** The chapter whose replay a link may name. The recording need not have been read that far. */
+export function findLinkedChapter(session: Session, link: ReplayAddress): Chapter | undefined {
+  const start = session.unixTimeAt?.(instant(0)) ?? 0;
+  return CHAPTERS.find((chapter) => {
+    const { replay } = chapter;
+    if (typeof replay === "string") return includes(session, chapter, Number(link[replay]) - start);
+    return replay && replay.index === link.write?.index && replay.term === link.write.term;
+  });
+}
+
+/** The chapter that follows this replay, among those that have been read. */
+export function findChapter(session: Session, { type, steps }: Replay): Chapter | undefined {
+  const end = steps.at(-1)?.at ?? NaN;
+  return CHAPTERS.find((chapter) => {
+    const mayFit = chapter.replay ? includes(session, chapter, end) : type === "stills";
+    const own =
+      mayFit && isChapterRead(session, chapter) ? findReplay(session, chapter) : undefined;
+    return own?.type === type && own.steps.at(-1)?.at === end;
+  });
+}
+
+function includes(session: Session, { time, until }: Chapter, at: number): boolean {
+  return instantOf(session, time) <= at && at <= instantOf(session, until);
 }
 
 /**

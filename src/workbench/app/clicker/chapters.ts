@@ -45,6 +45,8 @@ export interface Chapter {
   readonly title: string;
   /** The time of day, in UTC, just before the operator acts. */
   readonly time: string;
+  /** The chapter opens once the recording has been read this far: nothing later changes its slides. */
+  readonly until: string;
   /** A write, or the first election or return after `time`. The opening and the summary have none. */
   readonly replay?: EntryId | "election" | "return";
   readonly shows: readonly Part[];
@@ -60,6 +62,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "The cluster",
     time: "18:07:03",
+    until: "18:07:04",
     shows: [],
     slides: [
       {
@@ -114,6 +117,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "A write",
     time: "18:07:03",
+    until: "18:07:06",
     replay: { index: 10, term: 1 },
     shows: COPIES,
     slides: [
@@ -188,6 +192,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "A crash",
     time: "18:07:37",
+    until: "18:07:50",
     replay: "election",
     shows: [...GRAPH, "timers"],
     slides: [
@@ -253,6 +258,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "A cut",
     time: "18:09:09",
+    until: "18:10:50",
     replay: { index: 11, term: 3 },
     shows: [...LOGS, "overwritten"],
     slides: [
@@ -311,6 +317,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "A restart",
     time: "18:12:28",
+    until: "18:12:35",
     replay: "return",
     shows: LOGS,
     slides: [
@@ -345,6 +352,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "An old leader",
     time: "18:15:08",
+    until: "18:15:15",
     replay: "return",
     shows: GRAPH,
     slides: [
@@ -379,6 +387,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "No majority",
     time: "18:16:40",
+    until: "18:19:33",
     replay: { index: 13, term: 11 },
     shows: COPIES,
     slides: [
@@ -456,6 +465,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "Looking back",
     time: "18:18:47",
+    until: "18:19:33",
     replay: "return",
     shows: LOGS,
     slides: [
@@ -497,6 +507,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     title: "Three rules",
     time: "18:19:33",
+    until: "18:19:33",
     shows: LOGS,
     slides: [
       {

@@ -18,6 +18,7 @@ export const clickerText = {
   noPrevious: "There is no earlier step.",
   ignoresF5: "F5 is off, since clickers send it.",
   ignoresEscape: "After F5, press Esc twice.",
+  loadingLecture: "Loading the lecture…",
   blank: "Blank screen",
   show: "Show the picture again",
 };

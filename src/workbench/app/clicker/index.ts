@@ -1,4 +1,5 @@
 export { BlankScreen } from "./BlankScreen.tsx";
 export { ClickerSwitch, NextStop } from "./ClickerControls.tsx";
 export { useStartButton } from "./use-start-button.ts";
+export { LectureOpening, useIsLectureOpening } from "./LectureOpening.tsx";
 export { useClicker } from "./use-clicker.ts";

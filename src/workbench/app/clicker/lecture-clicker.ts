@@ -3,17 +3,27 @@ import { handBackKeys } from "#viewer/app/input/focus.ts";
 import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import { Clicker } from "./clicker.ts";
 import { readAddress, updateAddress } from "../browser/index.ts";
-import { type OwnKeys, isRead, whenRead } from "../slow-motion/index.ts";
+import { checkPostponedRules } from "../capture/postponed-rules.ts";
+import { TimeSlices } from "../capture/time-slices.ts";
+import { type OwnKeys, isRead, openLinksEarly, whenRead } from "../slow-motion/index.ts";
 import { type AppStore, type Session, type SlowMotion, isAsking } from "../store/index.ts";
-import { countEarlyChapters, findReplay, findSlide, withSlides } from "./chapter-replay.ts";
+import {
+  findChapter,
+  findLinkedChapter,
+  findReplay,
+  findSlide,
+  isChapterRead,
+  withSlides,
+} from "./chapter-replay.ts";
 import { CHAPTERS } from "./chapters.ts";
+import { clickerText } from "./clicker.text.ts";
 import { ask } from "./quiz.ts";
 import "./lecture.css";
 
 const text = {
   first: "The lecture begins here.",
   last: "The lecture ends here.",
-  loading: "Loading the lecture…",
+  loading: clickerText.loadingLecture,
   paused: "The lecture is paused.",
   resume: "Resume",
 };
@@ -37,8 +47,6 @@ export class LectureClicker extends Clicker {
   };
 
   readonly #store: AppStore;
-  /** Each chapter's replay without the slides. While the recording is read, only the first ones. */
-  #replays: readonly (Replay | undefined)[] = [];
   /** The slide that was last in view. A click returns to it. */
   #place = START;
   /** That chapter with its slides. Its title tells it from any other replay. */
@@ -72,12 +80,14 @@ export class LectureClicker extends Clicker {
           this.#follow();
         }
       }),
-      // Reading takes seconds, so the first chapters begin meanwhile.
+      // Reading takes seconds, so each chapter opens as soon as its own part has been read.
+      openLinksEarly(this.#store, isLinkedChapterRead),
       whenRead(
         this.#store,
         (read) => this.#openAwaited(read),
-        (read) => countEarlyChapters(read) > 0,
+        (read) => this.#isAwaitedRead(read),
       ),
+      checkRulesLast(this.#store),
       () => this.#withdrawOffer(),
       () => this.#shown && updateAddress({ slide: undefined }),
     ];
@@ -166,24 +176,19 @@ export class LectureClicker extends Clicker {
     this.#store.getState().showNotice(text.loading);
   }
 
+  #isAwaitedRead(session: Session): boolean {
+    const chapter = this.#awaited && CHAPTERS[this.#awaited.chapter];
+    return chapter === undefined || isChapterRead(session, chapter);
+  }
+
   /** Returns whether nothing is left to wait for. */
   #openAwaited(session: Session): boolean {
-    this.#findReplays(session);
-    this.#follow();
-
-    const awaited = this.#awaited;
-    const isDue = awaited !== undefined && awaited.chapter < this.#replays.length;
-    if (isDue && !this.#isLinkOpening()) this.#open(awaited);
+    if (this.#shown === undefined) this.#follow();
+    if (this.#awaited !== undefined && !this.#isLinkOpening()) this.#open(this.#awaited);
     return isRead(session) && this.#awaited === undefined;
   }
 
-  #findReplays(session: Session): void {
-    const count = isRead(session) ? CHAPTERS.length : countEarlyChapters(session);
-    const added = CHAPTERS.slice(this.#replays.length, count);
-    this.#replays = [...this.#replays, ...added.map((chapter) => findReplay(session, chapter))];
-  }
-
-  /** Whether the address names a replay that will open once the whole recording has been read. */
+  /** Whether the address names a replay that has yet to open. */
   #isLinkOpening(): boolean {
     const { election, write, return: back } = readAddress();
     const isLinked = (election ?? write ?? back) !== undefined;
@@ -209,12 +214,9 @@ export class LectureClicker extends Clicker {
       return;
     }
 
-    this.#findReplays(session);
-    const index = this.#replays.findIndex(
-      (each) => each?.type === replay.type && each.steps.at(-1)?.at === replay.steps.at(-1)?.at,
-    );
-    const chapter = CHAPTERS[index];
+    const chapter = findChapter(session, replay);
     if (chapter === undefined) return;
+    const index = CHAPTERS.indexOf(chapter);
     if (this.#shown === undefined && this.#named?.chapter === index) return this.#open(this.#named);
     if (isPlaying) return this.#open({ chapter: index, step: 0 });
 
@@ -225,9 +227,11 @@ export class LectureClicker extends Clicker {
   #open(place: Place): void {
     const { session } = this.#store.getState();
     const chapter = CHAPTERS[place.chapter];
-    const plain = this.#replays[place.chapter];
-    if (place.chapter >= this.#replays.length) return this.#await(place);
-    if (session && chapter && plain) this.#show(place, withSlides(session, chapter, plain));
+    if (session === undefined || chapter === undefined) return;
+    if (!isChapterRead(session, chapter)) return this.#await(place);
+
+    const plain = findReplay(session, chapter);
+    if (plain !== undefined) this.#show(place, withSlides(session, chapter, plain));
   }
 
   #show(place: Place, replay: Replay): void {
@@ -242,6 +246,33 @@ export class LectureClicker extends Clicker {
     const asked = replay.steps[place.step + 1]?.asked;
     if (place.isQuestion && asked !== undefined) ask(this.#store, place.step, asked);
   }
+}
+
+/**
+ * Has the rules of Raft checked after the reading, to which they would add a quarter: no slide needs
+ * them. The returned function ends that wait.
+ */
+function checkRulesLast(store: AppStore): () => void {
+  const { session } = store.getState();
+  if (session === undefined || isRead(session)) return () => undefined;
+
+  const isClosed = (): boolean => store.getState().session?.name !== session.name;
+  const check = (): boolean => {
+    void checkPostponedRules(session, new TimeSlices(() => performance.now()), isClosed);
+    return true;
+  };
+
+  session.ruleWatch?.postpone();
+  const stopWaiting = whenRead(store, check);
+  return () => {
+    stopWaiting();
+    check();
+  };
+}
+
+function isLinkedChapterRead(session: Session): boolean {
+  const chapter = findLinkedChapter(session, readAddress());
+  return chapter !== undefined && isChapterRead(session, chapter);
 }
 
 /** The link's name for the slide or question in view. Undefined if its step names it. */

@@ -4,6 +4,7 @@ import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { fakePage } from "#tests/support/app/fake-session.ts";
 import { readRun } from "#tests/support/server/exporter-runs.ts";
+import { slidesOf } from "#tests/verification/slides/read-screen.ts";
 import { instant } from "#viewer/core/base/index.ts";
 import { statusOf } from "#viewer/core/cluster/index.ts";
 import { createLayout } from "#viewer/core/picture/layout/index.ts";
@@ -17,11 +18,19 @@ import { readAddress } from "../browser/index.ts";
 import { momentOf } from "../graph/moment.ts";
 import { SessionPicture } from "../graph/session-picture.ts";
 import { singlesOf, unfoldedStepIndex } from "../slow-motion/folding.ts";
-import { sessionElections, watchElection, watchReturn, watchWrite } from "../slow-motion/index.ts";
+import {
+  followReplayLinks,
+  sessionElections,
+  watchElection,
+  watchReturn,
+  watchWrite,
+} from "../slow-motion/index.ts";
 import { findLinkedReturn } from "../slow-motion/returns.ts";
+import { slowMotionText } from "../slow-motion/slow-motion.text.ts";
 import { linkClock, nameSteps } from "../slow-motion/step-links.ts";
-import { isAsking, wordedReplay } from "../store/index.ts";
-import { findReplay } from "./chapter-replay.ts";
+import { type Actions, isAsking, wordedReplay } from "../store/index.ts";
+import { RuleWatch } from "../store/rule-watch.ts";
+import { findLinkedChapter, findReplay } from "./chapter-replay.ts";
 import { CHAPTERS } from "./chapters.ts";
 import { LectureClicker } from "./lecture-clicker.ts";
 
@@ -34,7 +43,7 @@ const truth = gunzipSync(readFileSync(TRUTH)).toString().split("\n");
 const timeOf = (words: RegExp, since = "18:07") =>
   truth.find((line) => line > since && words.test(line))?.slice(0, 12) ?? "never";
 
-const newPage = () => fakePage({ type: "recording", title: "A lecture" }, 65_536);
+const newPage = () => fakePage({ type: "recording", title: slowMotionText.lecture.source }, 65_536);
 const whole = newPage();
 const clicker = new LectureClicker(whole.store);
 const screens: ReturnType<typeof look>[] = [];
@@ -413,55 +422,108 @@ test.each([
 
 const LOADING = "Loading the lecture…";
 
-function drawn({ worded, step }: ReturnType<typeof look>) {
+/** The whole step, but for the list of exporters that its clusters take from the newest one. */
+function drawn({ worded, step }: ReturnType<typeof look>): unknown {
   const { cluster, ...rest } = worded.steps[step]!;
   const nodes = [...cluster.nodes.values()].map(({ uuid, role, raft }) => ({ uuid, role, raft }));
-  return { ...rest, nodes, title: worded.title, steps: worded.steps.length };
+  const all = { ...rest, nodes, title: worded.title, steps: worded.steps.length };
+  const text = JSON.stringify(all, (key, value: unknown) => {
+    if (key === "exporters") return undefined;
+    return value instanceof Map || value instanceof Set ? [...value] : value;
+  });
+  return JSON.parse(text);
 }
 
-/** A lecture whose recording has been read just beyond the leader's crash. */
-async function startEarly() {
+const DAY = new Date(start).toISOString().slice(0, 10);
+const instantAt = (time: string) => Date.parse(`${DAY}T${time}Z`) - start;
+
+/** A lecture whose recording has been read up to this time of day. */
+async function startEarly(query = "", time = "18:07:38") {
+  vi.stubGlobal("location", { href: `http://localhost/?sample=lecture&${query}` });
+  vi.stubGlobal("matchMedia", () => ({ matches: true }));
+  vi.stubGlobal("addEventListener", () => undefined);
+  vi.stubGlobal("document", { querySelector: () => null });
+
   const page = newPage();
   const early = new LectureClicker(page.store);
-  read(page, Date.parse(`${new Date(start).toISOString().slice(0, 11)}18:07:38Z`) - start);
+  read(page, instantAt(time));
+  followReplayLinks({ store: page.store, actions: {} as Actions });
   onTestFinished(early.start());
   await vi.dynamicImportSettled();
   return { page, early };
 }
 
-test("the first chapters are given while the rest is read, and a click beyond them is kept", async () => {
-  const { page, early } = await startEarly();
-  const second = screens.findIndex(({ replay }) => replay.title.includes("A crash"));
-  for (const screen of screens.slice(0, second)) {
-    expect(drawn(look(page))).toEqual(drawn(screen));
-    early.goOn();
+function untilShown({ store }: ReturnType<typeof fakePage>, title: string) {
+  const shown = () => store.getState().slowMotion?.replay.title;
+  return expect.poll(shown, { timeout: 30_000 }).toContain(title);
+}
+
+test("a chapter opens once its part is read, and the rest changes none of its slides", async () => {
+  const { page, early } = await startEarly("", "18:07:00");
+  let readUntil = "";
+
+  for (const { title, until } of CHAPTERS) {
+    // The click beyond the chapter before is kept.
+    expect(page.store.getState().notice, title).toBe(until > readUntil ? LOADING : undefined);
+    readUntil = until;
+    read(page, instantAt(until));
+    await untilShown(page, title);
+
+    const chapter = chapterOf(title);
+    expect(slidesOf(page, look(page).replay)).toEqual(slidesOf(whole, chapter[0]!.replay));
+    for (const [term, color] of page.inbox.termColors.colorTerms) {
+      expect(whole.inbox.termColors.colorTerms.get(term)).toBe(color);
+    }
+
+    for (const screen of chapter) {
+      expect(drawn(look(page))).toEqual(drawn(screen));
+      early.goOn();
+    }
   }
-  expect(look(page).said).toBe(screens[second - 1]?.said);
-  expect(page.store.getState().notice).toBe(LOADING);
-
-  read(page);
-  await expect
-    .poll(() => look(page).said, { timeout: 30_000 })
-    .toContain("What if the leader fails?");
-  expect(page.store.getState().notice).toBeUndefined();
 }, 120_000);
 
-test("a link's step is the first to be shown, whatever is clicked while it loads", async () => {
-  vi.stubGlobal("location", { href: "http://localhost/?sample=lecture&write=11-3" });
-  vi.stubGlobal("matchMedia", () => ({ matches: true }));
-  const { page, early } = await startEarly();
-  early.goOn();
-  expect(page.store.getState()).toMatchObject({ slowMotion: undefined, notice: LOADING });
+test.each([
+  ["election=1799172465350&step=1799172460760-vpj66r", "A crash", "host-3’s timer runs out first"],
+  ["write=11-3&step=1799172556795-1ijotww", "A cut", "elect host-3 in term 5"],
+  ["return=1799172750619&step=1799172750551-7gyl9j", "A restart", "The leader sends entry 12"],
+  ["slide=vote-again", "A crash", "May they vote again?"],
+])(
+  "?%s opens once “%s” is read, whatever is clicked until then",
+  async (query, title, words) => {
+    const { page, early } = await startEarly(query);
+    early.goOn();
+    expect(page.store.getState()).toMatchObject({ slowMotion: undefined, notice: LOADING });
 
-  read(page);
-  watchWrite(page.store, { index: 11, term: 3 });
-  expect(look(page).replay.title).toBe("Recording, 4 of 9: A cut");
-  expect(page.store.getState().notice).toBeUndefined();
-}, 120_000);
+    read(page, instantAt(CHAPTERS.find((chapter) => chapter.title === title)!.until));
+    await untilShown(page, title);
+    expect(look(page).said).toContain(words);
+    expect(page.store.getState().notice).toBeUndefined();
+  },
+  120_000,
+);
+
+test("no chapter speaks for a link to any other replay, so that waits for the whole recording", () => {
+  const others = ["write=11-5", "write=43-15", "election=1799172562000", "return=1799172465350"];
+  for (const query of others) {
+    const link = readAddress(`http://localhost/?${query}`);
+    expect(findLinkedChapter(whole.live, link), query).toBeUndefined();
+  }
+});
 
 test("the first chapter opens if a link leads nowhere", async () => {
-  vi.stubGlobal("location", { href: "http://localhost/?sample=lecture&write=99-9" });
-  const { page } = await startEarly();
-  vi.stubGlobal("location", { href: "http://localhost/?sample=lecture" });
-  await expect.poll(() => page.store.getState().slowMotion?.step, { timeout: 30_000 }).toBe(0);
+  const { page } = await startEarly("write=99-9");
+  read(page);
+  await untilShown(page, "The cluster");
+}, 120_000);
+
+test("the rules of Raft are checked once the recording has been read", async () => {
+  const page = newPage();
+  const ruleWatch = new RuleWatch(() => Promise.reject(new Error("It gets no message.")));
+  Object.assign(page.live, { ruleWatch });
+  read(page, instantAt("18:07:00"));
+  onTestFinished(new LectureClicker(page.store).start());
+  expect(ruleWatch.isPostponed).toBe(true);
+
+  page.inbox.onStatus({ type: "ended", at: page.live.liveTime() });
+  await expect.poll(() => ruleWatch.isPostponed, { timeout: 30_000 }).toBe(false);
 });

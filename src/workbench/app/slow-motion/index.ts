@@ -7,7 +7,13 @@ export {
   latestElection,
   sharedElection,
 } from "./WatchButton.tsx";
-export { followReplayLinks, isRead, sharedReplayParameters, whenRead } from "./replay-links.ts";
+export {
+  followReplayLinks,
+  isRead,
+  openLinksEarly,
+  sharedReplayParameters,
+  whenRead,
+} from "./replay-links.ts";
 export { findDrawnWrite, findLastWrite, findLogNews, findWritesToName } from "./log-news.ts";
 export {
   findLastRequest,

@@ -46,6 +46,10 @@ interface LinkedPage {
   readonly actions: Actions;
 }
 
+type ReadingTest = (session: Session) => boolean;
+
+const earlyLinks = new WeakMap<AppStore, ReadingTest>();
+
 /** How far a link's time may be from an election in a recording, whose times are rounded. */
 const TOLERANCE_MS = 50;
 /**
@@ -156,12 +160,19 @@ export async function openSample(
 
   const recording = await sample.load().catch(() => undefined);
   if (recording === undefined) return store.getState().showError(pageText.partMissing);
+
+  // The lecture's clicker opens its first chapter. Switching that on with the session saves the page
+  // from rendering its panels first.
+  const before = store.getState().session?.name;
+  const stop = store.subscribe(({ session }) => {
+    if (session === undefined || session.name === before) return;
+    stop();
+    if (isLecture(session)) setWaitsForClicker(true);
+  });
+
   await actions.openRecording(sample.text.source, recording.default, { keepsLive: true });
-  if (!isSample(store.getState().session, sample)) return;
-  if (sample === LECTURE_SAMPLE) {
-    // Its clicker opens the first chapter.
-    setWaitsForClicker(true);
-  } else {
+  stop();
+  if (sample !== LECTURE_SAMPLE && isSample(store.getState().session, sample)) {
     watchLinked(page, link);
   }
 }
@@ -184,7 +195,7 @@ function watchWhenRead(
   time: number | undefined,
   step: StepLink | undefined,
 ) {
-  return whenRead(store, (session) => {
+  return whenLinkRead(store, (session) => {
     const span = findLinked(session, time);
     // In a simulation the election may still be to come, so keep waiting.
     if (span?.to === undefined && session.name.type === "simulation") return false;
@@ -212,7 +223,7 @@ function watchLinkedWrite(store: AppStore, entry: EntryId, step: StepLink | unde
     writes = loaded;
   });
 
-  return whenRead(store, (session) => {
+  return whenLinkRead(store, (session) => {
     if (writes === undefined) return false;
     const { steps = [] } = writes.writeReplayOf(session, entry) ?? {};
     const isToCome = !hasReached(steps, step ?? 0, linkClock(session));
@@ -231,7 +242,7 @@ function watchLinkedWrite(store: AppStore, entry: EntryId, step: StepLink | unde
 }
 
 function watchLinkedRequest(store: AppStore, time: number, step: StepLink | undefined) {
-  return whenRead(store, (session) => {
+  return whenLinkRead(store, (session) => {
     const at = findLinkedRequest(session, time);
     const last = at === undefined ? undefined : requestReplayOf(session, at)?.steps.at(-1);
     if (last === undefined) {
@@ -246,7 +257,7 @@ function watchLinkedRequest(store: AppStore, time: number, step: StepLink | unde
 }
 
 function watchLinkedReturn(store: AppStore, time: number, step: StepLink | undefined) {
-  return whenRead(store, (session) => {
+  return whenLinkRead(store, (session) => {
     const at = findLinkedReturn(session, time, toleranceOf(session));
     if (at === undefined && session.name.type === "simulation") return false;
 
@@ -266,13 +277,26 @@ function toleranceOf({ exporters }: Session): number {
 }
 
 /**
+ * Lets a link's replay open while its recording is still read, once `isFarEnough` says that the rest
+ * can't change it. Returns a way to stop.
+ */
+export function openLinksEarly(store: AppStore, isFarEnough: ReadingTest): () => void {
+  earlyLinks.set(store, isFarEnough);
+  return () => earlyLinks.delete(store);
+}
+
+function whenLinkRead(store: AppStore, open: (session: Session) => boolean): () => void {
+  return whenRead(store, open, (session) => earlyLinks.get(store)?.(session) === true);
+}
+
+/**
  * Once the source has been read, or a recording `isFarEnough`, calls `open` until it returns true.
  * Returns a way to stop.
  */
 export function whenRead(
   store: AppStore,
   open: (session: Session) => boolean,
-  isFarEnough?: (session: Session) => boolean,
+  isFarEnough?: ReadingTest,
 ): () => void {
   let name = store.getState().session?.name;
   const look = (): void => {

@@ -24,7 +24,14 @@ export const PARTITION_SAMPLE: Sample = {
 
 export const LECTURE_SAMPLE: Sample = {
   text: slowMotionText.lecture,
-  load: async () => (await import("./pfsd-lecture.ts")).unpackLecture(),
+  async load() {
+    const [recording] = await Promise.all([
+      import("./pfsd-lecture.ts").then(({ unpackLecture }) => unpackLecture()),
+      // The first slide needs it too, and would otherwise wait for one download after the other.
+      import("../clicker/lecture-clicker.ts"),
+    ]);
+    return recording;
+  },
 };
 
 /** The value of `?sample=` that opens the lecture. */

@@ -11,7 +11,7 @@ import type { EntrySource } from "../reading/entry-reader.ts";
 
 /** Reading pauses after this time, so that the page can handle input. */
 export const SLICE_MS = 40;
-const CLOCK_CHECK_INTERVAL = 256;
+const CLOCK_CHECK_INTERVAL = 32;
 
 type RecordingClock = Pick<BrowserEnvironment, "now" | "timer">;
 
