@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocket } from "ws";
 import type { Point } from "#viewer/core/base/index.ts";
-import type { BenchPage } from "./bench-page.ts";
+import type { BenchPage, Screen } from "./bench-page.ts";
 import type { MeasuredBrowser } from "./chromium.ts";
 import { sized } from "./form.ts";
 import { startCommand } from "./processes.ts";
@@ -12,7 +12,7 @@ export type Viewer = "ours" | "peer";
 
 export interface Take {
   readonly scene: "election" | "drag";
-  readonly pixelRatio: number;
+  readonly screen: Screen;
   readonly who: Viewer;
 }
 
@@ -85,14 +85,14 @@ async function crashLeader(demo: string): Promise<void> {
 export async function playScene<Figures>(
   chromium: MeasuredBrowser,
   pages: string,
-  { scene, pixelRatio, who }: Take,
+  { scene, screen, who }: Take,
   measure: (page: BenchPage, act: Act) => Promise<Figures>,
 ): Promise<Played<Figures>> {
   const options = ["--no-chaos", "--export-port", "0", "--allow-origin", pages];
   const demo = await startCommand("demo", ...options);
   const { exporter = "" } = demo;
   const leader = (await findLeader(exporter)) ?? "";
-  const page = await chromium.newPage(pixelRatio);
+  const page = await chromium.newPage(screen);
   if (who === "ours") {
     // Only a first visit makes the offline copy.
     await page.goto(`${demo.url}?offline=off`);

@@ -1,7 +1,7 @@
 /** The peer, live: force-graph shows what an exporter sends, a particle for each event. */
 import type { ForceLink } from "d3-force";
 import ForceGraph from "force-graph";
-import { FLIGHT_MS, SIZE } from "./scene.ts";
+import { FLIGHT_MS } from "./scene.ts";
 
 interface Ends {
   readonly source: string;
@@ -27,8 +27,8 @@ const stage = document.querySelector<HTMLElement>("#stage");
 window.bench = { frames: 0, drawn: 0, mainMs: 0 };
 if (stage !== null) {
   const graph = new ForceGraph(stage)
-    .width(SIZE.width)
-    .height(SIZE.height)
+    .width(innerWidth)
+    .height(innerHeight)
     .backgroundColor("#15171c")
     // Pointer handling costs a second, hidden canvas, so it is on only where it is needed.
     .enablePointerInteraction(dragged !== null)
