@@ -11,14 +11,15 @@ export function useClicker(): Clicker | undefined {
   const { store } = usePage();
   const isOn = useWaitsForClicker();
   const source = useAppStore(({ session }) => session?.name);
-  const isDescribed = useAppStore(({ cluster }) => cluster.isDescribed);
+  // No graph is drawn before the lecture's first slide, so the store would get its cluster late.
+  const mayStart = useAppStore(({ cluster, session }) => cluster.isDescribed || isLecture(session));
   const Kind = useKindOfClicker();
   const clicker = useMemo(
     () => (isOn && source && Kind ? new Kind(store) : undefined),
     [store, isOn, source, Kind],
   );
 
-  useEffect(() => (isDescribed ? clicker?.start() : undefined), [clicker, isDescribed]);
+  useEffect(() => (mayStart ? clicker?.start() : undefined), [clicker, mayStart]);
 
   useStepKeys(
     CLICKER_KEYS,
