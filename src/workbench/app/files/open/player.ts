@@ -39,10 +39,16 @@ export interface RecordingInput {
   readonly isWanted: () => boolean;
 }
 
+/** The text is copied into a blob only once it has been read, so that its first picture doesn't wait. */
 export function inputFromText(text: string, isWanted: () => boolean): RecordingInput {
-  const blob = new Blob([text]);
-  const stored = new StoredRecording(() => blob);
-  return { entries: new EntryReader(text, stored), stored, isWanted };
+  let kept: string | Blob = text;
+  const keepAsBlob = (): Blob => {
+    if (typeof kept === "string") kept = new Blob([kept]);
+    return kept;
+  };
+
+  const stored = new StoredRecording(keepAsBlob);
+  return { entries: new EntryReader(text, stored, keepAsBlob), stored, isWanted };
 }
 
 const TOO_LARGE =
