@@ -100,12 +100,13 @@ it("lists a reign once, though its leader was out of sight after a cut", () => {
 });
 
 it("names the member whose short log spoiled a long election", () => {
-  // host-1 asks with 54 entries in the terms 16 to 20 and 22, and the others have 59.
+  // host-1 asks with 54 entries in the terms 16 to 20 and 22, and the others have 59. They
+  // compare logs only in the terms 20 and 22: before, they have not timed out themselves.
   const steps = replaysIn(watchRun("pfsd-deposed").live).flatMap(
     ({ replay }) => replay?.folded ?? [],
   );
   expect(steps.find(({ spoiler }) => spoiler)?.explanation).toContain(
-    "host-1’s log was behind at least 6 times.",
+    "host-1’s log was behind at least 2 times.",
   );
 });
 

@@ -150,16 +150,16 @@ it("says that too few voters were in reach, although more rounds failed for anot
 });
 
 it.each([
-  [33, false],
-  [34, true],
-])("blames a log of 33 entries beside %i of a voter in its old term: %s", (index, isBlamed) => {
-  const log = { lastLogIndex: index, lastLogTerm: 2 };
+  [2, false],
+  [3, true],
+])("blames the short log of term 3's candidate for a refusal in term %i: %s", (term, isBlamed) => {
+  const log = { lastLogIndex: 34, lastLogTerm: 2 };
   const { change, become, event, stand, pass, folded } = cluster(["leader", "", ""]);
   become("a", "inactive", 2);
   change("update", "c", "follower", inTerm(2, log));
   become("b", "candidate", 3);
   event("b", "c", "request-vote", { payload: { term: 3, lastLogIndex: 33, lastLogTerm: 1 } });
-  event("c", "b", "vote-refused", { payload: { term: 2 } });
+  event("c", "b", "vote-refused", { payload: { term } });
   pass(1_000);
   stand("c", 4, "b", "b");
   become("c", "leader", 4);

@@ -72,7 +72,7 @@ export const REASONS: Claims<Hearing> = {
     (parts, hearing) =>
       inFailedRound(
         hearing,
-        ({ refusals }) => refused(forNewerLog(refusals), parts, hearing),
+        (round) => refused(forNewerLog(afterComparingLogs(round, hearing)), parts, hearing),
         parts.who,
       ),
   ],
@@ -160,6 +160,12 @@ function inFailedRound(hearing: Hearing, judge: (round: Round) => Mark, loser?: 
 function fellShort(round: Round, { who, count, needed }: Parts, hearing: Hearing): Mark {
   const got = isExactly(Number(count), tallyOf(who!, round, hearing));
   return worstOf(got, isMajority(Number(needed), round, hearing));
+}
+
+/** Outside a pre-vote, a voter that answers in another term has refused without comparing logs. */
+function afterComparingLogs(round: Round, { trial }: Hearing): Round["refusals"] {
+  const isPreVote = trial.preVotes.get(round.term) === round;
+  return round.refusals.filter(({ voterTerm }) => isPreVote || voterTerm === round.term);
 }
 
 function inOlderTerm({ term, refusals }: Round): Round["refusals"] {

@@ -36,7 +36,11 @@ export function* roundFaults(
   }
 
   if (spoiler === undefined || truth.votes === undefined) return;
-  const refusals = truth.votes.filter((vote) => vote.candidate === spoiler.node && vote.isBehind);
+  // A voter that answers in another term has refused without comparing the logs.
+  const refusals = truth.votes.filter(
+    ({ candidate, isBehind, term, voterState }) =>
+      candidate === spoiler.node && isBehind && (voterState?.term ?? term) === term,
+  );
   for (const term of spoiler.terms) {
     if (!refusals.some((vote) => vote.term === term)) {
       yield `the log of ${spoiler.node} was not behind in term ${term}`;

@@ -5,6 +5,7 @@ import {
   type Origin,
   habitsOf,
   preVoteKindOf,
+  IN_FLIGHT_MS,
   LATE_REPORT_MS,
   followsLeader,
 } from "#viewer/core/protocol/index.ts";
@@ -36,6 +37,8 @@ export interface Campaign {
 export interface VoteAnswer {
   readonly reply: MessageRecord;
   readonly request: MessageRecord | undefined;
+  /** The voter was in that term already, in a role in which it refuses every request. */
+  wasNotVoting?: boolean;
 }
 
 interface OpenRequest {
@@ -68,6 +71,7 @@ export function findCampaigns(
   for (const message of messages) if (message.kind === "reply") finder.addReply(message);
   const { campaigns } = finder;
   if (habitsOf(origin).skipsOwnVote) markSkippedVotes(campaigns, changes, members);
+  if (habitsOf(origin).votesOnlyAsCandidate) markNonCandidates(campaigns, changes);
   const denied = findOtherVotes(changes, messages);
 
   return campaigns.filter(
@@ -110,6 +114,21 @@ function markSkippedVotes(
   for (const each of campaigns) {
     const own = reports.get(`${each.term} ${each.node}`) ?? [];
     if (!each.isPreVote && skipsOwnVote(own)) each.skipsOwnVote = true;
+  }
+}
+
+/**
+ * A voter that was last reported in an older term may have timed out since, so it is not marked. A
+ * report just before the reply may show what this very request has caused.
+ */
+function markNonCandidates(campaigns: readonly Campaign[], changes: readonly ChangeRecord[]): void {
+  const byNode = groupBy(changes, ({ node }) => node);
+  for (const { answers, term = NaN } of campaigns) {
+    for (const answer of answers) {
+      const { source, at } = answer.reply;
+      const voter = byNode.get(source)?.findLast((change) => change.at < at - IN_FLIGHT_MS)?.after;
+      answer.wasNotVoting = voter?.raft?.term === term && !isCandidate(voter);
+    }
   }
 }
 

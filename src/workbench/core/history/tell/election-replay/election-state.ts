@@ -46,7 +46,7 @@ export class ElectionState {
   readonly inReach = new Map<Campaign, Set<string>>();
   /** The terms that a voter refused to join. */
   readonly unjoined = new Set<number | undefined>();
-  /** For each campaign: the voters that refused it, and had a more recent log. */
+  /** For each campaign: the voters that refused it for its older log. */
   readonly ahead = new Map<Campaign, string[]>();
   /** Whether at least one reply in the stream says if it grants the vote. */
   readonly hasVotes: boolean;
@@ -190,11 +190,8 @@ export class ElectionState {
 
     for (const answer of answers.filter(({ reply }) => reply.vote === "refused")) {
       const { source, term: own = term } = answer.reply;
-      const log = this.logs.get(source);
       if (own < term && isSurelyAnswerTo(answer, campaign)) this.unjoined.add(term);
-      // A voter that stays in its old term compares no logs, so only missing entries are blamed.
-      const isBlamed = own >= term || (log?.index ?? 0) > (answer.request?.lastLog?.index ?? 0);
-      if (isBlamed && hasNewerLog(answer, term, log)) {
+      if (hasNewerLog(answer, campaign, this.logs.get(source))) {
         entryOf(this.ahead, campaign, () => []).push(source);
       }
     }

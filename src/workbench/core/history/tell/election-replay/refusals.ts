@@ -23,30 +23,35 @@ interface KnownState {
   votedFor(voter: string, term: number): string | undefined;
 }
 
-/** Whether the voter's `log` is more up to date than that of the candidate of `term`. */
+/**
+ * Whether the voter got as far as comparing logs, and found its `log` more up to date than the
+ * candidate's. One that answers a real election in another term has refused before that.
+ */
 export function hasNewerLog(
-  { request }: VoteAnswer,
-  term: number,
+  { request, reply, wasNotVoting }: VoteAnswer,
+  { term = 0, isPreVote }: Campaign,
   log: LogPosition | undefined,
 ): log is LogPosition {
+  if (wasNotVoting || (!isPreVote && (reply.term ?? term) !== term)) return false;
+
   const theirs = request?.lastLog;
   return theirs !== undefined && log !== undefined && log.term < term && isBehind(theirs, log);
 }
 
 /** Why a voter refused. The reasons are tried in the order in which a voter checks a request. */
 function findRefusal(
-  { reply, request }: VoteAnswer,
+  given: VoteAnswer,
   campaign: Campaign,
   { votedFor, log: its }: KnownVoter,
   nameOf: NameOfUuid,
 ): Refusal | undefined {
   const { node: candidate, term, isPreVote } = campaign;
   if (term === undefined) return undefined;
-  const { record, source: voter, term: own = term } = reply;
+  const { record, source: voter, term: own = term } = given.reply;
   const answer = { record, voter, candidate, term, voterTerm: own };
 
   // A reply in another term may just as well answer a request of that term.
-  if (own !== term && !isSurelyAnswerTo({ reply, request }, campaign)) return undefined;
+  if (own !== term && !isSurelyAnswerTo(given, campaign)) return undefined;
 
   if (own > term) {
     return { ...answer, reason: "later term", clause: `is already in term ${own}, not ${term}` };
@@ -67,8 +72,8 @@ function findRefusal(
     return { ...answer, reason: "voted", chosen, clause };
   }
 
-  const theirs = request?.lastLog;
-  if (theirs === undefined || !hasNewerLog({ reply, request }, term, its)) return undefined;
+  const theirs = given.request?.lastLog;
+  if (theirs === undefined || !hasNewerLog(given, campaign, its)) return undefined;
 
   const clause =
     its.term > theirs.term
