@@ -1,4 +1,5 @@
 /** The third question of the health rule: has any entry waited 5 s to be committed? */
+import { changeBy } from "../../../problems/index.ts";
 import {
   type MessageTime,
   REPLICATION_TIMEOUT_MS,
@@ -31,6 +32,9 @@ export function judgeBacklog({ ledger, leader, now }: Scan, ableSince: MessageTi
 
   const stillSince = newestOf(since, committed.time);
   const standsStill = elapsed(stillSince, heldAt) >= REPLICATION_TIMEOUT_MS;
+  const from = (standsStill ? stillSince : since).at;
+  // The entry may have waited since before this leader had its majority.
+  const isExact = from === waiting.time.at || from === committed.time.at;
 
   return {
     finding: {
@@ -40,10 +44,10 @@ export function judgeBacklog({ ledger, leader, now }: Scan, ableSince: MessageTi
       others: [leader.uuid],
       amount: leaderEnd - committed.index,
       evidence: [{ text: `lastLogIndex: ${leaderEnd}, commitIndex: ${committed.index}` }],
+      from,
+      began: changeBy(from, isExact),
       // While the commit index creeps on, writes are slow but don't fail.
-      ...(standsStill
-        ? { from: stillSince.at }
-        : { from: since.at, detail: "slow", effect: "risk" }),
+      ...(!standsStill && { detail: "slow", effect: "risk" }),
     },
   };
 }

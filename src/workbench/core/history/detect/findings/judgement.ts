@@ -49,6 +49,8 @@ export interface Judgement {
   readonly doubt?: Doubt;
   /** Set if this stream never has the evidence to answer the question. */
   readonly isUnchecked?: true;
+  /** The member's log was seen to have what was committed long enough ago. */
+  readonly keepsUp?: true;
   /** The member still lacks this many entries, but gains fast enough. */
   readonly catchingUp?: number;
   /** The member keeps the leader's last entry under another term. */

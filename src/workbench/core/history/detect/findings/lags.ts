@@ -18,7 +18,6 @@ import {
   type Scan,
   type Relabelled,
   type ReplicationFinding,
-  PROVEN,
   RESUME_MS,
   UNCHECKED,
   newestOf,
@@ -129,7 +128,7 @@ export class Lags {
     const lacked = ledger.commits.firstLacked(end.index, relabelled ? undefined : end.term);
     if (lacked === undefined) {
       clearLag(lag);
-      return relabelled ? { relabelled } : confirmLog(end);
+      return relabelled ? { relabelled, keepsUp: true } : confirmLog(end);
     }
 
     // A huge gap in `matchIndex` counts at once. The leader reports that index together with its
@@ -175,7 +174,7 @@ function clearLag(lag: Lag): void {
 
 /** A log of the right length may still hold other entries, so its own index needs a term. */
 function confirmLog({ field, term }: LogEnd): Judgement {
-  return field === "lastLogIndex" && term === undefined ? UNCHECKED : PROVEN;
+  return { keepsUp: true, ...(field === "lastLogIndex" && term === undefined && UNCHECKED) };
 }
 
 /**
@@ -238,12 +237,15 @@ function createFinding(
 ): ReplicationFinding {
   const sending = transfer === "under way" ? "snapshot" : transfer;
   const detail = entries > 0 ? sending : "differs";
+  const from = newestOf(lacked.time, timestamps.since, timestamps.silent).at;
 
   return {
     ...FINDING_DEFAULTS,
     kind: "behind",
     members: [uuid],
-    from: newestOf(lacked.time, timestamps.since, timestamps.silent).at,
+    from,
+    // It lacked the entry while it was away too, although only the time since counts against it.
+    began: changeBy(from, from === lacked.time.at),
     ...(entries > 0 && { amount: entries }),
     ...(detail !== undefined && { detail }),
     evidence: [{ text: describeEvidence(end, lacked, committed) }],

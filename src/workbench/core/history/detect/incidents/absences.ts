@@ -9,7 +9,7 @@ import {
   isFrozen,
   silentSince,
 } from "#viewer/core/cluster/index.ts";
-import { REVISION_MS, REACTION_MS, followsLeader } from "#viewer/core/protocol/index.ts";
+import { REVISION_MS, REACTION_MS, followsLeader, habitsOf } from "#viewer/core/protocol/index.ts";
 import { withUnwatched } from "./incident.ts";
 import {
   type ClusterUpdate,
@@ -28,6 +28,8 @@ export class Absences {
   readonly #ended: Absence[] = [];
   readonly #open = new Map<string, Absence>();
   readonly #cutOff = new Set<string>();
+  /** The address of each member that is away, as it was when it left. */
+  readonly #addresses = new Map<string, string>();
   readonly #restarts = new Restarts();
   /** The leaders that went away without stopping, with their terms, until they have another role. */
   readonly #awayLeaders = new Map<string, number>();
@@ -70,11 +72,11 @@ export class Absences {
 
     if (since !== undefined) {
       for (const absence of this.#open.values()) this.#resume(absence, since, at, members);
-      for (const after of members.nodes.values()) this.#review({ at, after }, members);
+      for (const after of members.nodes.values()) this.#review({ at, after }, members, origin);
     }
 
     for (const change of changes) {
-      this.#review(change, members);
+      this.#review(change, members, origin);
       this.#noteRestart(change, origin);
     }
   }
@@ -100,7 +102,7 @@ export class Absences {
     if (absence?.how === "down" && !absence.cutOff) this.#ended[index] = { ...absence, restart };
   }
 
-  #review(change: ClusterChange, members: MemberRoles): void {
+  #review(change: ClusterChange, members: MemberRoles, origin: ClusterUpdate["origin"]): void {
     const { at, isPast } = change;
     const uuid = uuidOfChange(change);
     const node = members.get(uuid);
@@ -126,11 +128,12 @@ export class Absences {
         !node.isUnheard &&
         (isTakingPart(node) === "yes" || how === "cut off");
       // An exporter's past may show a return late.
+      const isLate = isPast || (open.how === "down" && this.#mayHaveMoved(node, origin));
       this.#end({
         ...open,
         end: at,
         ...(!isBack && { cutOff: true }),
-        ...(isPast && { endedUnseen: true }),
+        ...(isLate && { endedUnseen: true }),
       });
     }
 
@@ -142,6 +145,18 @@ export class Absences {
     } else if (open?.how !== how) {
       this.#begin(node, how, change, members);
     }
+  }
+
+  /**
+   * Whether a member that was down may have run unseen at another address: a source sees such a
+   * restart only once it has learned that address. Until then, our exporter lists a pfsd that is
+   * heard to run as unreachable at its old one.
+   */
+  #mayHaveMoved(node: ClusterNode | undefined, origin: ClusterUpdate["origin"]): boolean {
+    if (node === undefined) return false;
+    const isAtOldPort = isUnreachable(node) && habitsOf(origin).process === "pfsd";
+    const former = this.#addresses.get(node.uuid) || node.addr;
+    return isAtOldPort || node.addr !== former;
   }
 
   #begin(
@@ -172,6 +187,7 @@ export class Absences {
     if (isLate && isDown(how)) this.#noteUndatedSilence(change);
     if (how === "cut off") this.#cutOff.add(uuid);
     const loneMember = how === "unreachable" ? findLoneMember(members) : undefined;
+    this.#addresses.set(uuid, node.addr);
     this.#open.set(uuid, {
       type: "absence",
       uuid,
@@ -238,6 +254,7 @@ export class Absences {
   #forget(uuid: string): void {
     this.#open.delete(uuid);
     this.#cutOff.delete(uuid);
+    this.#addresses.delete(uuid);
   }
 
   #end(absence: Absence): void {
