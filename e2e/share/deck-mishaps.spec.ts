@@ -116,13 +116,16 @@ test("a reload keeps the recorded lecture's slide", async ({ page }) => {
   await countAnswers(page);
   await page.goto(`${await serve()}#/3`);
   const slide = () => page.evaluate<string>("frameInView()?.contentDocument.URL");
+  // A press skips no slide that is still loading.
+  const sentence = frameOf(page).locator(".step-sentence");
+  await expect(sentence).toContainText("One server can crash");
   for (let presses = 0; presses < 4; presses++) await press(page, page, "PageDown");
   await expect.poll(slide).toContain("&slide=terms");
 
   await page.reload();
   await expect.poll(slide).toContain("&slide=terms");
   await page.waitForFunction("silent.size === 0");
-  await expect(frameOf(page).locator("canvas").first()).toBeAttached();
+  await expect(sentence).toContainText("Time is divided");
   await press(page, page, "PageUp");
   await expect.poll(slide).toContain("&slide=timers");
 });
