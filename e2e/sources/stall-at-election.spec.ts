@@ -56,6 +56,39 @@ for (const listed of ["leader", "inactive"]) {
   });
 }
 
+test("a card's steps have no exact time if only the win was read late", async ({
+  page,
+  context,
+}) => {
+  await context.addInitScript(() => localStorage.setItem("raftglass.panel.live", "true"));
+  const members = [1, 2, 3, 4, 5].map((n) => node(n, n === 1 ? "leader" : "follower"));
+  const exporter = await Exporter.open({ greeting: [state(...members)] });
+  const command = await Command.start("show", exporter.address, "--port=0", "--export-port=0");
+
+  try {
+    exporter.beat(BEAT_MS);
+    await page.goto(command.page);
+    await expect(health(page)).toContainText("node-1 leads");
+    exporter.quiet();
+    exporter.send(nodechange("update", node(1, "inactive")));
+    await expect(health(page)).toContainText("No leader");
+
+    const isBlocked = page.waitForEvent("console", (message) => message.text() === "blocked");
+    await page.evaluate(stallAndWatch, STALL_MS);
+    await isBlocked;
+    exporter.send(nodechange("update", node(2, "candidate")), ...callVoters("request-vote"));
+    exporter.send(nodechange("update", node(2, "leader")), ...callVoters("heartbeat"));
+    exporter.beat(BEAT_MS, () => callVoters("heartbeat"));
+
+    const card = page.locator(".card").filter({ hasText: "node-2" }).last();
+    await card.getByRole("button", { name: "Details" }).click();
+    await expect(card.locator(".steps > li").last()).toHaveText(/^\?.*node-2/);
+  } finally {
+    await command.stop();
+    await exporter.kill();
+  }
+});
+
 /** Runs in the page. Returns a list that collects each second leader and exact length it shows. */
 function stallAndWatch(stallMs: number): readonly string[] {
   const claims: string[] = [];
