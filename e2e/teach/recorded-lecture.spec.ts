@@ -215,6 +215,24 @@ test("on a phone nothing answers a question, and a button leads back after Close
   expect(await click(page)).toContain("May they vote again?");
 });
 
+test("a small frame shows the graph or the log, whichever the words point at", async ({
+  page,
+  plain,
+}) => {
+  test.slow();
+  await page.setViewportSize({ width: 900, height: 500 });
+  await plain.visit("?embed&sample=lecture&slide=majority");
+  await expect(sentence(page)).toContainText("the wedge marks the third", READING);
+  await expect(plain.graph).toBeVisible();
+
+  await click(page);
+  expect(await click(page)).toContain("drawn filled in");
+  await expect(page.locator(".log-grid")).toBeVisible();
+
+  expect(await click(page)).toContain("The dashed arrows");
+  await expect(plain.graph).toBeVisible();
+});
+
 test("the classroom file offers it, and plays it without a server", async ({ page }) => {
   test.slow();
   await page.goto(CLASSROOM);

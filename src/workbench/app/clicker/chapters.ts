@@ -35,6 +35,8 @@ export interface Slide {
   readonly from?: string;
   /** In place of the chapter's parts. */
   readonly shows?: readonly Part[];
+  /** Its words point at the graph, which a window too small for both then shows instead of the log. */
+  readonly isOfGraph?: true;
   /** Its name in a link, if no step names it. Links are stored, so a name never changes. */
   readonly link?: string;
   /** The question that is asked over the slide before, and that this one answers. */
@@ -132,6 +134,7 @@ export const CHAPTERS: readonly Chapter[] = [
       {
         step: ["passed"],
         says: ["host-3 passes the write to the leader.", "Only the leader makes new entries."],
+        isOfGraph: true,
         shows: [...GRAPH, "log"],
       },
       {
@@ -157,6 +160,7 @@ export const CHAPTERS: readonly Chapter[] = [
           "The leader waits until a majority has K: more than half.",
           "That is three of five. Its squares count the copies, and the wedge marks the third.",
         ],
+        isOfGraph: true,
         shows: [...GRAPH, "log", "copies"],
       },
       {
@@ -164,13 +168,17 @@ export const CHAPTERS: readonly Chapter[] = [
         step: ["committed"],
         says: [
           "Yes: with the leader’s own copy, three of five have K.",
-          "The dashed arrows are answers. The leader commits K: it is final, and drawn filled in.",
+          "The leader commits K: it is final, and drawn filled in.",
         ],
         shows: [...GRAPH, "log", "copies"],
       },
       {
         step: ["stored"],
-        says: ["host-3 and host-4 store it too.", "The leader did not have to wait for them."],
+        says: [
+          "host-3 and host-4 store it too.",
+          "The dashed arrows are their answers. The leader did not have to wait for them.",
+        ],
+        isOfGraph: true,
         shows: [...GRAPH, "log", "copies"],
       },
       {
@@ -296,6 +304,7 @@ export const CHAPTERS: readonly Chapter[] = [
           "We mend the network.",
           "host-2 sends W to the others, still as the leader of term 3.",
         ],
+        isOfGraph: true,
       },
       {
         step: ["refused"],
@@ -303,6 +312,7 @@ export const CHAPTERS: readonly Chapter[] = [
           "host-4 refuses, because it is in the newer term 5.",
           "That deposes host-2: a leader that learns of a newer term stops leading.",
         ],
+        isOfGraph: true,
       },
       {
         asked: ["which-stays", "The logs disagree about entry 11: W or G. Which stays?"],

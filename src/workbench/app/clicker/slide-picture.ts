@@ -48,6 +48,7 @@ export function drawSlides(
       hidesRoles: !shows.includes("roles"),
       keepsSize: true,
       leavesOut: listLeftOut(step, shows),
+      ...(slide.isOfGraph && { isOfGraph: true }),
       ...(asked !== undefined && { asked: asked[1] }),
       ...(!shows.includes("timers") && { timers: withoutTimers }),
       ...(shows.includes("heartbeats") && { messages: findHeartbeats(session.fullEventLog, step) }),
