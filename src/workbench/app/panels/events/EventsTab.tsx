@@ -11,6 +11,7 @@ import { FeedList } from "./FeedList.tsx";
 import { eventsText } from "./events.text.ts";
 import { nodeFromOption, nodeToOption, showFromOption, showToOption } from "./feed-choice.ts";
 import { type FeedFilter, countRowsFrom, createFeedIndex } from "./feed-index.ts";
+import "./events-tab.css";
 
 export function EventsTab() {
   const session = useAppStore((state) => state.session);

@@ -16,6 +16,7 @@ import { type NodeOrder, nodeCountText, nextOrder, sortedLines } from "./node-or
 import { type NodeRow, rowsMatching, nodeRates, nodeRows, nodesByName } from "./node-rows.ts";
 import { nodesText } from "./nodes.text.ts";
 import { useFittedTexts } from "./use-fitted-texts.ts";
+import "./nodes.css";
 
 /** The search field appears once the cluster has this many nodes. */
 const SEARCHED = 10;
