@@ -5,12 +5,12 @@
  * A *message* here is one from a follower to the leader. We don't know in
  * advance which messages are replies. So a `heartbeat` to b makes each of b's series, say `ack` and
  * `write`, expect a reply, and the counters show in time that only `ack` follows the heartbeats.
+ * They say whether a follower replies as a rule. When it last did is in `contact-table.ts`.
  */
 import {
   type EventMessage,
   isReply,
   usualKindOf,
-  namesFailure,
   requestKindOf,
 } from "#viewer/core/protocol/index.ts";
 import {
@@ -32,14 +32,6 @@ const UNUSED_KIND_MS = 10_000;
 
 /** One message may follow a call by chance. */
 const FIRST_REPLIES = 2;
-
-/** Matches a word for a reply among the first two words. A shared recording keeps that word. */
-const REPLY_WORD = /^(?:\S+ )?(?:\S*[^a-z\s])?(?:ack|reply|resp|response)(?![a-z])/i;
-
-/** Such a name, as `append ack`, doesn't say which call it answers, so none is ever missed. */
-export function soundsLikeReply(details: string): boolean {
-  return REPLY_WORD.test(details) && !namesFailure(details);
-}
 
 /** Maps names to a bounded set of kinds. The overflow is the kind "". */
 class Names {
@@ -68,8 +60,6 @@ class Follower {
   readonly failures = new ReplyCounter();
   /** When it was last heard, or a call to it didn't fail. */
   reachedAt = -Infinity;
-  /** When it last sent a message whose name says that it is a reply. */
-  repliedAt = -Infinity;
   /** It has been called unreachable since it was last heard. */
   wasUnreachable = false;
 
@@ -199,7 +189,6 @@ export class FollowerTracker {
 
     series.receive(at, endsOutage);
     if (!isNamedReply) follower.seriesOf(POOL)?.receive(at, endsOutage);
-    if (isNamedReply || soundsLikeReply(event.details)) follower.repliedAt = at;
     follower.noteReached(at);
     follower.wasUnreachable = false;
     this.#at = at;
@@ -217,10 +206,6 @@ export class FollowerTracker {
     if (this.#hasChanged) for (const { surveys } of this.#kinds.values()) surveys.clear();
     this.#hasChanged = false;
     return statusFrom(series, this.#at);
-  }
-
-  repliedAt(uuid: string): number {
-    return this.#followers.get(uuid)?.repliedAt ?? -Infinity;
   }
 
   /**

@@ -9,6 +9,9 @@
  *
  * Only the protocol's kinds of call are recognised here, in any spelling; `FailureDetector` also
  * learns other names.
+ *
+ * Unlike `contact-table.ts`, this counts by term. A reply with a higher term is contact there, but a
+ * refusal here. And a leadership is kept here while its leader is reported without a role.
  */
 import { type Instant, START } from "#viewer/core/base/index.ts";
 import {
