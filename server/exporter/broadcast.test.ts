@@ -55,13 +55,12 @@ function described(cluster: Cluster): unknown[] {
         order: _order,
         changedAt: _changedAt,
         isFirstSight: _sight,
-        absence: _absence,
         isListed: _isListed,
         // A list must call such a node `unknown` if it would otherwise seem to leave out blanks.
         isStateless: _isStateless,
-        actsAsLeader: _actsAsLeader,
+        inferred: { absence: _absence, takenFor, ...inferred },
         ...node
-      }) => node,
+      }) => [node, inferred, takenFor === "acting leader" ? undefined : takenFor],
     );
 }
 

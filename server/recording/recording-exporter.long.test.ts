@@ -10,6 +10,7 @@ import {
   apply,
   closeDraft,
   openDraft,
+  withInferred,
 } from "#viewer/core/cluster/index.ts";
 import { decode } from "#viewer/core/protocol/index.ts";
 import { openBytes } from "../commands/open-files.ts";
@@ -63,8 +64,8 @@ function fold(wires: readonly string[]): Cluster {
 }
 
 const nodesOf = (cluster: Cluster): unknown[] =>
-  [...cluster.nodes.values()].map(
-    ({ changedAt: _changedAt, isFirstSight: _sight, absence: _absence, ...node }) => node,
+  [...cluster.nodes.values()].map(({ changedAt: _changedAt, isFirstSight: _sight, ...node }) =>
+    withInferred(node, { absence: undefined }),
   );
 
 /** The first frame is played before anyone can listen: the greeting tells it. */

@@ -56,7 +56,7 @@ function viewNotesIn(eventLog: EventLog): readonly number[] {
   for (let seq = eventLog.first; seq < eventLog.next; seq++) {
     const note = eventLog.noteAt(seq);
     if (note?.type !== "change" || note.sentence !== "") continue;
-    if (note.change.before?.view !== note.change.after?.view) found.add(seq);
+    if (note.change.before?.inferred.view !== note.change.after?.inferred.view) found.add(seq);
   }
   return [...found];
 }

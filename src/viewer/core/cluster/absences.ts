@@ -12,9 +12,11 @@ import {
   type MemberAbsence,
   type ClusterNode,
   isCandidate,
+  isDoubted,
   isLeading,
   isLearner,
   isUnreachable,
+  withInferred,
 } from "./cluster-node.ts";
 import { type Cluster, JUDGED_NODES_LIMIT } from "./cluster.ts";
 import { withoutRole } from "./unreported-leader.ts";
@@ -41,8 +43,8 @@ export function absenceAfter(
 ): MemberAbsence | undefined {
   if (after.role !== "unknown" || after.isStale || isLearner(after)) return undefined;
   if (isTakingPart(after) === "no") return undefined;
-  if (!before.isStale && (before.absence !== undefined || isUnreachable(before))) {
-    return before.absence;
+  if (!before.isStale && (before.inferred.absence !== undefined || isUnreachable(before))) {
+    return before.inferred.absence;
   }
   if (!isUnreachable(after) && !after.flags.includes("silent")) return undefined;
   return { since, isLastLeader: isLeading(before), isLeftBehind: false };
@@ -51,7 +53,9 @@ export function absenceAfter(
 /** The absent leader that has no successor yet. */
 export function lastLeaderOf({ nodes, counts }: CountedNodes): ClusterNode | undefined {
   if (counts.lastLeaders === 0 || nodes.size > JUDGED_NODES_LIMIT) return undefined;
-  return [...nodes.values()].find(({ absence, isStale }) => !isStale && absence?.isLastLeader);
+  return [...nodes.values()].find(
+    ({ inferred, isStale }) => !isStale && inferred.absence?.isLastLeader,
+  );
 }
 
 /** Re-evaluates the absent nodes, and returns updated copies of those that changed. */
@@ -82,17 +86,17 @@ export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly Clu
   if ((leftBehind === absent && doubted === 0) || !isMajorityElecting(cluster)) return NONE;
   const absence = { since: at, isLastLeader: true, isLeftBehind: true };
   const deposed = [...nodes.values()]
-    .filter(({ isDoubted }) => isDoubted)
-    .map((node) => Object.assign(withoutRole(node, at), { absence }));
+    .filter(isDoubted)
+    .map((node) => withInferred(withoutRole(node, at), { absence }));
 
   return [...changeAbsences(cluster, { isLeftBehind: true }), ...deposed];
 }
 
 function changeAbsences({ nodes }: CountedNodes, change: Partial<MemberAbsence>): ClusterNode[] {
   return [...nodes.values()].flatMap((node) =>
-    node.absence === undefined || node.isStale
+    node.inferred.absence === undefined || node.isStale
       ? []
-      : { ...node, absence: { ...node.absence, ...change } },
+      : withInferred(node, { absence: { ...node.inferred.absence, ...change } }),
   );
 }
 
@@ -110,7 +114,7 @@ function isLeaderFollowed({ nodes }: CountedNodes): boolean {
 function isMajorityElecting({ nodes, counts }: CountedNodes): boolean {
   const voters = [...nodes.values()].filter((node) => node.isDescribed && !isLearner(node));
   const isAway = (node: ClusterNode | undefined): boolean =>
-    node?.absence !== undefined || node?.isDoubted === true;
+    node !== undefined && (node.inferred.absence !== undefined || isDoubted(node));
   const oldTerm = Math.max(0, ...voters.filter(isAway).map(({ raft }) => raft?.term ?? Infinity));
   const present = voters.filter((node) => isTakingPart(node) === "yes" && !isAway(node));
   const terms = new Set(

@@ -110,12 +110,14 @@ function leadershipOf(
 
 /** Whether the source's word that a member runs is a sign of life, and not one daemon's guess. */
 export function isConfirmedRunning(
-  { uuid, view }: ClusterNode,
+  { uuid, inferred: { view } }: ClusterNode,
   { nodes, counts, origin }: KnownNodes,
 ): boolean {
   if (origin?.witnesses !== undefined) return origin.witnesses.heard.includes(uuid);
   if (view !== undefined || counts.exporters === 0) return true;
-  return nodes.size > LOCAL_VIEW_NODES_LIMIT || ![...nodes.values()].some((node) => node.view);
+  return (
+    nodes.size > LOCAL_VIEW_NODES_LIMIT || ![...nodes.values()].some((node) => node.inferred.view)
+  );
 }
 
 /** The members that this one is known not to reach, in a merged stream. */

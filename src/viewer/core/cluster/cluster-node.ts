@@ -1,4 +1,7 @@
-/** A node as the stream shows it, which may differ from the truth, with its status and name. */
+/**
+ * A node as the stream shows it, which may differ from the truth, with its status and name. Its own
+ * fields say what was reported, and when. What we conclude from that is kept apart, in `inferred`.
+ */
 import { type Instant, displayText } from "../base/index.ts";
 import {
   type NodeFlag,
@@ -25,23 +28,21 @@ export interface MemberAbsence {
   readonly isLeftBehind: boolean;
 }
 
-export interface ClusterNode extends NodeFields {
+/**
+ * What the reports on a node have said. A *verdict* of the workbench, such as that a leader is
+ * silent, comes as a report too. The reducer itself only corrects a `role` that can no longer be true,
+ * and adds the flag `running` where a report implies it.
+ */
+interface ReportedFields extends NodeFields {
   readonly uuid: string;
   /**
    * The node's name as the exporter wrote it. It may be empty or hostile, so display it with
    * `nameOf`.
    */
   readonly commonName: string;
-  /** The name to show if another member has the same one; see `distinct-names.ts`. */
-  readonly distinctName?: string | undefined;
   readonly addr: string;
   /** The last reported role. An inactive node still has one. */
   readonly role: NodeRole | "unknown";
-  /**
-   * The reply with a higher term that deposed this leader. It is kept until the node's status
-   * changes again.
-   */
-  readonly deposedBy?: HigherTerm | undefined;
   readonly isInactive: boolean;
   /** Its state has the word `current`: it runs the exporter that we are connected to. */
   readonly isExporter: boolean;
@@ -52,49 +53,82 @@ export interface ClusterNode extends NodeFields {
   readonly otherWords: readonly string[];
   /** Its state claimed several roles at once. */
   readonly hasSeveralRoles: boolean;
-  /** False for a ghost: a node that appears in events but was never described. */
+  readonly raft?: RaftFacts | undefined;
+  /** The newest requests that clients have made of it. */
+  readonly requests?: readonly SeenRequest[] | undefined;
+}
+
+/**
+ * How and when those reports came. A ghost has had none, so it is neither listed nor stateless.
+ * Otherwise any of these flags can go together.
+ */
+interface ArrivalFields {
+  /** Its number in order of appearance: decides where it is first drawn, and never changes. */
+  readonly order: number;
+  /** The name to show if another member has the same one; see `distinct-names.ts`. */
+  readonly distinctName?: string | undefined;
+  /** False for a *ghost*: a node that appears in events but was never described. */
   readonly isDescribed: boolean;
   /** When an event first named a ghost. */
   readonly namedAt?: Instant | undefined;
-  /**
-   * Set for a ghost that takes part in replication. It counts as a voter whose state is unknown.
-   */
-  readonly isPeer?: true | undefined;
-  /**
-   * Set for a leader that was later reported as `unknown`. It keeps its role until another node
-   * seems to lead.
-   */
-  readonly isDoubted?: true | undefined;
-  /** Its process has just been started, and has shown no role yet. So it has won no election. */
-  readonly hasRestarted?: true | undefined;
-  /** Its exporter has listed it, but has given it no state; see `stateless-peers.ts`. */
-  readonly isStateless?: true | undefined;
-  /** Set for a member without a role that has sent a leader's calls, and so is no blank follower. */
-  readonly actsAsLeader?: true | undefined;
   /** The node is in a complete member list: a `state` listed it, or it was added after one. */
   readonly isListed: boolean;
+  /** Its exporter has listed it, but has given it no state; see `stateless-peers.ts`. */
+  readonly isStateless?: true | undefined;
   /** The node was last reported before the connection was lost, so its state may be out of date. */
   readonly isStale: boolean;
   /** When its role or activity last changed while we watched; absent if it never did. */
   readonly changedAt?: Instant | undefined;
   /** The role was unknown before `changedAt`, so the node may have taken it earlier. */
   readonly isFirstSight?: boolean | undefined;
+}
+
+/**
+ * What we take a node for, where no report settles its role:
+ * - `unlisted peer`: a ghost that takes part in replication. It counts as a voter whose state is
+ *   unknown.
+ * - `doubted leader`: a leader that was later reported as `unknown`. It keeps its role until another
+ *   node seems to lead.
+ * - `acting leader`: a member without a role that has sent a leader's calls, and so is no blank
+ *   follower.
+ * - `restarted`: its process has just been started, and has shown no role yet. So it has won no
+ *   election.
+ */
+type TakenFor = "unlisted peer" | "doubted leader" | "acting leader" | "restarted";
+
+/** What we conclude about a node, though no exporter has said it. */
+export interface Inferred {
+  readonly takenFor: TakenFor | undefined;
+  readonly absence: MemberAbsence | undefined;
   /** Set on the node whose own view the stream is, and on all nodes if such views are merged. */
-  readonly view?: View | undefined;
+  readonly view: View | undefined;
+  /**
+   * The reply with a higher term that deposed this leader. It is kept until the node's status
+   * changes again.
+   */
+  readonly deposedBy: HigherTerm | undefined;
   /** Set if only another member has reported the end of its leadership. It led until `since`. */
-  readonly hearsay?: { readonly kind: Hearsay; readonly since: Instant } | undefined;
+  readonly hearsay: { readonly kind: Hearsay; readonly since: Instant } | undefined;
   /**
    * Only a list speaks of this former leader: it has sent nothing since its demotion, or ever. If
    * it is still a leader, it has not called since a win that was read after a stall.
    */
-  readonly isUnheard?: true | undefined;
-  readonly absence?: MemberAbsence | undefined;
-  /** Its number in order of appearance: decides where it is first drawn, and never changes. */
-  readonly order: number;
-  readonly raft?: RaftFacts | undefined;
-  /** The newest requests that clients have made of it. */
-  readonly requests?: readonly SeenRequest[] | undefined;
+  readonly isUnheard: true | undefined;
 }
+
+export interface ClusterNode extends ReportedFields, ArrivalFields {
+  /** A node's copies share this object until a conclusion changes. */
+  readonly inferred: Inferred;
+}
+
+export const NOTHING_INFERRED: Inferred = {
+  takenFor: undefined,
+  absence: undefined,
+  view: undefined,
+  deposedBy: undefined,
+  hearsay: undefined,
+  isUnheard: undefined,
+};
 
 /**
  * Copies a node, and gives the copy every field in one order. Nodes that gain their fields one by
@@ -106,34 +140,35 @@ export function copyNode(node: ClusterNode): {
   return {
     uuid: node.uuid,
     commonName: node.commonName,
-    distinctName: node.distinctName,
     addr: node.addr,
     role: node.role,
-    deposedBy: node.deposedBy,
     isInactive: node.isInactive,
     isExporter: node.isExporter,
     flags: node.flags,
     otherWords: node.otherWords,
     hasSeveralRoles: node.hasSeveralRoles,
+    raft: node.raft,
+    requests: node.requests,
+
+    order: node.order,
+    distinctName: node.distinctName,
     isDescribed: node.isDescribed,
     namedAt: node.namedAt,
-    isPeer: node.isPeer,
-    isDoubted: node.isDoubted,
-    hasRestarted: node.hasRestarted,
-    isStateless: node.isStateless,
-    actsAsLeader: node.actsAsLeader,
     isListed: node.isListed,
+    isStateless: node.isStateless,
     isStale: node.isStale,
     changedAt: node.changedAt,
     isFirstSight: node.isFirstSight,
-    view: node.view,
-    hearsay: node.hearsay,
-    isUnheard: node.isUnheard,
-    absence: node.absence,
-    order: node.order,
-    raft: node.raft,
-    requests: node.requests,
+
+    inferred: node.inferred,
   };
+}
+
+/** Returns a copy of the node with these conclusions changed. */
+export function withInferred(node: ClusterNode, changes: Partial<Inferred>): ClusterNode {
+  const copy = copyNode(node);
+  copy.inferred = { ...node.inferred, ...changes };
+  return copy;
 }
 
 /** The estimated size of a node, excluding its strings. */
@@ -185,8 +220,21 @@ export function isLeading(node: ClusterNode): boolean {
   return node.role === "leader" && !node.isInactive && !node.isStale;
 }
 
+/** The node is taken for a member: it was described, or it is a ghost that replicates. */
+export function isMember({ isDescribed, inferred }: ClusterNode): boolean {
+  return isDescribed || inferred.takenFor === "unlisted peer";
+}
+
+export function isDoubted({ inferred }: ClusterNode): boolean {
+  return inferred.takenFor === "doubted leader";
+}
+
+export function actsAsLeader({ inferred }: ClusterNode): boolean {
+  return inferred.takenFor === "acting leader";
+}
+
 /** A reply has deposed this leader, and it has yet to report the higher term itself. */
-export function isDeposed({ role, raft, deposedBy }: ClusterNode): boolean {
+export function isDeposed({ role, raft, inferred: { deposedBy } }: ClusterNode): boolean {
   return (
     role === "follower" && deposedBy !== undefined && (raft?.term ?? Infinity) < deposedBy.term
   );
@@ -229,8 +277,9 @@ export function isSilentLeader(node: Pick<ClusterNode, "flags">): boolean {
 
 /** Since when a leader that fell silent has sent nothing. It may be listed as a follower by now. */
 export function silentSince(node: ClusterNode): Instant | undefined {
-  if (isSilentLeader(node)) return node.absence?.since;
-  return node.isUnheard && node.hearsay?.kind === "silent" ? node.hearsay.since : undefined;
+  const { absence, hearsay, isUnheard } = node.inferred;
+  if (isSilentLeader(node)) return absence?.since;
+  return isUnheard && hearsay?.kind === "silent" ? hearsay.since : undefined;
 }
 
 /** Whether the source lacks this node's view of which peers it can reach. */

@@ -7,9 +7,11 @@ import { isSameList } from "../base/index.ts";
 import type { ClusterChange } from "./cluster.ts";
 import {
   type ClusterNode,
+  isDoubted,
   isFrozen,
   isIsolated,
   isLearner,
+  isMember,
   isUnasked,
   isUnreachable,
   saysLeaderless,
@@ -48,23 +50,31 @@ export function isNews(change: ClusterChange): boolean {
  * Examples: a node is confirmed after a reconnect, enters a new term, or becomes a voter.
  */
 function isConfirmation({ before, after }: ClusterChange): boolean {
-  if (before?.isPeer !== after?.isPeer) return true;
-  if (before === undefined || after === undefined || !hasSameStatus(before, after)) return false;
+  if (before === undefined || after === undefined) return false;
+  if (isMember(before) !== isMember(after)) return true;
+  if (!hasSameStatus(before, after)) return false;
 
   return (
     before.isStale !== after.isStale ||
     before.isListed !== after.isListed ||
-    before.isDoubted !== after.isDoubted ||
-    before.absence !== after.absence ||
-    before.hearsay !== after.hearsay ||
-    before.isUnheard !== after.isUnheard ||
+    !hasSameDoubts(before, after) ||
     isLearner(before) !== isLearner(after) ||
     saysLeaderless(before) !== saysLeaderless(after) ||
     isUnasked(before) !== isUnasked(after) ||
     isSingleExporter(before) !== isSingleExporter(after) ||
-    before.view?.isOwn !== after.view?.isOwn ||
+    before.inferred.view?.isOwn !== after.inferred.view?.isOwn ||
     isTakingPart(before) !== isTakingPart(after) ||
     before.raft?.term !== after.raft?.term
+  );
+}
+
+/** Whether the same is concluded about whether the node runs, and still leads. */
+function hasSameDoubts(a: ClusterNode, b: ClusterNode): boolean {
+  return (
+    isDoubted(a) === isDoubted(b) &&
+    a.inferred.absence === b.inferred.absence &&
+    a.inferred.hearsay === b.inferred.hearsay &&
+    a.inferred.isUnheard === b.inferred.isUnheard
   );
 }
 
@@ -74,16 +84,13 @@ export function sameNode(a: ClusterNode, b: ClusterNode): boolean {
     a.isExporter === b.isExporter &&
     a.isDescribed === b.isDescribed &&
     a.isListed === b.isListed &&
-    a.isDoubted === b.isDoubted &&
     a.isStateless === b.isStateless &&
     a.isStale === b.isStale &&
     a.hasSeveralRoles === b.hasSeveralRoles &&
     a.raft === b.raft &&
     a.requests === b.requests &&
-    a.view === b.view &&
-    a.absence === b.absence &&
-    a.hearsay === b.hearsay &&
-    a.isUnheard === b.isUnheard &&
+    a.inferred.view === b.inferred.view &&
+    hasSameDoubts(a, b) &&
     isSameList(a.flags, b.flags) &&
     isSameList(a.otherWords, b.otherWords) &&
     NODE_FIELDS.every((name) => a[name] === b[name])

@@ -1,10 +1,13 @@
 export {
   type ClusterNode,
+  actsAsLeader,
   bytesOfNode,
   type NodeStatus,
   isCandidate,
   isDeposed,
+  isDoubted,
   isFrozen,
+  isMember,
   isLeading,
   nameOf,
   statusOf,
@@ -16,6 +19,7 @@ export {
   isUnreachable,
   lacksLog,
   saysLeaderless,
+  withInferred,
 } from "./cluster-node.ts";
 export {
   CLUSTER_LIMIT,

@@ -80,7 +80,7 @@ function updateOutageTimes(
     draft.leaderlessSince = undefined;
   } else if (draft.leaderlessSince === undefined) {
     const absentLeader = lastLeader ?? lastLeaderOf(draft);
-    draft.leaderlessSince = absentLeader?.absence?.since ?? dateLossOfLeader(message, at);
+    draft.leaderlessSince = absentLeader?.inferred.absence?.since ?? dateLossOfLeader(message, at);
   }
 
   if (hasMajority(draft.counts) !== "no") {

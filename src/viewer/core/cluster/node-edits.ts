@@ -5,7 +5,13 @@
 import type { Instant } from "../base/index.ts";
 import type { Message, NodeReport } from "../protocol/index.ts";
 import { CLUSTER_LIMIT, type ClusterChange, GHOST_LIMIT, REMOVED_LIMIT } from "./cluster.ts";
-import { type ClusterNode, isLeading, silentSince } from "./cluster-node.ts";
+import {
+  type ClusterNode,
+  NOTHING_INFERRED,
+  copyNode,
+  isLeading,
+  silentSince,
+} from "./cluster-node.ts";
 import { sameNode } from "./compare-nodes.ts";
 import { type DistinctNames, namesAfter, withName } from "./distinct-names.ts";
 import type { InterpretedChange, InterpretedMessage } from "./interpreted-message.ts";
@@ -47,7 +53,7 @@ function withDates(change: ClusterChange, message: InterpretedChange): ClusterCh
   const { node, lastCallAt, ledUntil } = message;
   if (change.before?.uuid !== node.uuid) return change;
   const { before } = change;
-  const hasLed = isLeading(before) || silentSince(before) !== undefined || before.hearsay;
+  const hasLed = isLeading(before) || silentSince(before) !== undefined || before.inferred.hearsay;
   if (lastCallAt !== undefined && hasLed) return { ...change, lastCallAt };
   return ledUntil === undefined ? change : { ...change, ledUntil };
 }
@@ -81,8 +87,8 @@ export function addGhost(
   if (uuid === "" || draft.nodes.has(uuid)) return;
   if (draft.counts.ghosts >= GHOST_LIMIT || draft.nodes.size >= CLUSTER_LIMIT) return;
   const { commonName = "", distinctName } = removedMember(draft, uuid) ?? {};
-  const names = { commonName, ...(distinctName && { distinctName }) };
-  const ghost: ClusterNode = { ...BLANK, ...names, uuid, namedAt: at, order: draft.nextOrder };
+  const order = draft.nextOrder;
+  const ghost = copyNode({ ...BLANK, uuid, commonName, distinctName, namedAt: at, order });
   draft.nextOrder += 1;
   draft.nodes.set(uuid, ghost);
   onChange(undefined, ghost);
@@ -101,6 +107,7 @@ const BLANK = {
   isDescribed: false,
   isListed: false,
   isStale: false,
+  inferred: NOTHING_INFERRED,
 } as const;
 
 /**

@@ -1,6 +1,6 @@
 /** Writes a node's role and flags as the `state` of a report. */
 import { roleText } from "../protocol/index.ts";
-import type { ClusterNode } from "./cluster-node.ts";
+import { type ClusterNode, isDoubted } from "./cluster-node.ts";
 
 /** The text that `parseNodeState` reads as the same role and flags. */
 export function nodeStateText(node: ClusterNode): string {
@@ -11,7 +11,7 @@ export function nodeStateText(node: ClusterNode): string {
 
   // Only the highest claimed role is stored. Adding a lower one preserves the contradiction.
   if (node.hasSeveralRoles) words.push("follower");
-  if (node.isDoubted === true) words.push("unknown");
+  if (isDoubted(node)) words.push("unknown");
   words.push(...node.flags, ...node.otherWords);
 
   // Add `unknown`, because an empty text means follower and `learner` alone implies running.

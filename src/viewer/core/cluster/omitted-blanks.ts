@@ -10,6 +10,7 @@
  */
 import type { Instant } from "../base/index.ts";
 import type { Message, NodeChangeMessage, NodeReport } from "../protocol/index.ts";
+import { actsAsLeader } from "./cluster-node.ts";
 import type { ClusterDraft } from "./draft.ts";
 import { type OnNodeChange, storeNodes, upsertNodes } from "./node-edits.ts";
 import { lacksOnlyState } from "./stateless-peers.ts";
@@ -79,8 +80,8 @@ export function applyBlanks(
 
 function fillEarlierBlanks(draft: ClusterDraft, at: Instant, onChange: OnNodeChange): void {
   const reports = [...draft.nodes.values()].flatMap((node) => {
-    const { uuid, commonName, addr, isStateless, isStale, actsAsLeader } = node;
-    const mayFollow = isStateless && !isStale && !actsAsLeader;
+    const { uuid, commonName, addr, isStateless, isStale } = node;
+    const mayFollow = isStateless && !isStale && !actsAsLeader(node);
     return mayFollow && lacksOnlyState({ uuid, commonName, addr }) ? { uuid, state: "" } : [];
   });
   upsertNodes(draft, reports, { at, isListed: false }, onChange);

@@ -12,6 +12,7 @@ import {
   parseNodeState,
   preVoteKindOf,
 } from "../protocol/index.ts";
+import { isMember } from "./cluster-node.ts";
 import type { Cluster, RemovedMember } from "./cluster.ts";
 
 type Membership = Pick<Cluster, "nodes" | "counts"> & {
@@ -55,7 +56,7 @@ export function fallenSilent(
   if (removed === undefined || counts.ghosts === 0) return NOBODY;
   return removed.filter((member) => {
     const node = nodes.get(member.uuid);
-    return node?.isDescribed === false && !node.isPeer && isSilent(member, at);
+    return node !== undefined && !isMember(node) && isSilent(member, at);
   });
 }
 

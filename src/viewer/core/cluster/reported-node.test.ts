@@ -96,15 +96,15 @@ it("drops the requests that a complete list, or a new connection, leaves out", (
 
 it("keeps a node's own view until it is taken back, or the connection ends", () => {
   const viewed = update({}, { view: OWN_VIEW });
-  expect(nodeAfter(viewed, update({}))?.view).toEqual(OWN_VIEW);
-  expect(nodeAfter(viewed, update({}, { view: false }))?.view).toBeUndefined();
-  expect(nodeAfter(viewed, "reconnect", update({}))?.view).toBeUndefined();
+  expect(nodeAfter(viewed, update({}))?.inferred.view).toEqual(OWN_VIEW);
+  expect(nodeAfter(viewed, update({}, { view: false }))?.inferred.view).toBeUndefined();
+  expect(nodeAfter(viewed, "reconnect", update({}))?.inferred.view).toBeUndefined();
 });
 
 it("marks the view as merged if the origin names witnesses", () => {
   const origin = { witnesses: { own: ["a"], heard: ["a"] } };
   const node = nodeAfter({ type: "state", nodes: [{ uuid: "a", state: "leader" }], origin });
-  expect(node?.view).toEqual({ isOwn: false });
+  expect(node?.inferred.view).toEqual({ isOwn: false });
 });
 
 it("dates hearsay from when the node fell silent", () => {
@@ -112,5 +112,46 @@ it("dates hearsay from when the node fell silent", () => {
     update({}),
     update({ state: "follower" }, { hearsay: "silent", quietMs: 300 }),
   );
-  expect(node?.hearsay).toEqual({ kind: "silent", since: 700 });
+  expect(node?.inferred.hearsay).toEqual({ kind: "silent", since: 700 });
+});
+
+const HEARTBEAT: InterpretedMessage = {
+  type: "event",
+  source: "a",
+  target: "",
+  details: "heartbeat",
+};
+const KEEP_ALIVE: InterpretedMessage = {
+  type: "nodechange",
+  action: "update",
+  node: { uuid: "a" },
+};
+const DOUBTED = [update({}), update({ state: "unknown" })];
+const RESTARTED = [update({ state: "inactive|starting" }), update({ state: "running" })];
+const ACTING = [update({ state: "follower", raft: { term: 0 } }), HEARTBEAT];
+
+it.each([
+  ["doubted leader", DOUBTED],
+  ["restarted", RESTARTED],
+  ["acting leader", ACTING],
+])("takes a node for %j until a report gives it a role", (takenFor, steps) => {
+  expect(nodeAfter(...steps)?.inferred.takenFor).toBe(takenFor);
+  expect(nodeAfter(...steps, KEEP_ALIVE)?.inferred.takenFor).toBe(takenFor);
+  expect(nodeAfter(...steps, update({ state: "candidate" }))?.inferred.takenFor).toBeUndefined();
+});
+
+it("gives all nodes the same fields in the same order", () => {
+  const stories = [[HEARTBEAT], DOUBTED, RESTARTED, ACTING, [...DOUBTED, "reconnect" as const]];
+  const shapes = stories.map((steps) => {
+    const node = nodeAfter(...steps)!;
+    return [...Object.keys(node), ...Object.keys(node.inferred)].join();
+  });
+  expect(new Set(shapes).size).toBe(1);
+});
+
+it("makes no new `inferred` for a report that changes no conclusion", () => {
+  const before = reduce(EMPTY_CLUSTER, update({}, { view: OWN_VIEW }), instant(0));
+  const after = reduce(before, update({ raft: { commitIndex: 8 } }), instant(1));
+  expect(after.nodes.get("a")?.raft?.commitIndex).toBe(8);
+  expect(after.nodes.get("a")?.inferred).toBe(before.nodes.get("a")?.inferred);
 });

@@ -18,6 +18,7 @@ import type { Hearsay, View } from "./interpreted-message.ts";
 import { absenceAfter } from "./absences.ts";
 import {
   type ClusterNode,
+  type Inferred,
   copyNode,
   isLeading,
   isCandidate,
@@ -36,7 +37,7 @@ export interface ReportContext {
   readonly isListed: boolean;
   /** For how long nothing had come from the node, if that is known. */
   readonly quietMs?: number | undefined;
-  readonly deposedBy?: ClusterNode["deposedBy"];
+  readonly deposedBy?: Inferred["deposedBy"];
   readonly view?: View | false | undefined;
   readonly hearsay?: Hearsay | undefined;
   readonly isUnheard?: boolean | undefined;
@@ -53,7 +54,7 @@ export function applyReport(
   context: ReportContext,
   { origin, isTimeUnknown = false }: Pick<ClusterDraft, "origin" | "isTimeUnknown">,
 ): ClusterNode {
-  const { at, isListed, quietMs = 0, deposedBy, view, hearsay, isUnheard, isInferred } = context;
+  const { at, isListed, isInferred } = context;
   const isNewAndStateless = isListedWithoutState(base, report, isListed);
   const state = readState(base, report, isNewAndStateless);
   const clearsRole = saysRoleIsUnknown(state, origin);
@@ -61,8 +62,6 @@ export function applyReport(
   // First, what the report says.
   const after = copyNode(base);
   if (state !== undefined) {
-    after.isDoubted = undefined;
-    after.actsAsLeader = undefined;
     Object.assign(after, fieldsAfterState(base, state, clearsRole));
     if (!isInferred) after.isStateless = undefined;
   }
@@ -79,25 +78,60 @@ export function applyReport(
     after.flags = ["running", ...after.flags];
   }
 
-  const since = instant(at - quietMs);
-  const canBeAbsent = originTraits(origin).hasMemberReports && !clearsRole;
-  after.absence = canBeAbsent ? absenceAfter(base, after, since) : undefined;
-  after.view = viewAfter(base, view, origin);
-  after.hasRestarted = isRestart(base, after) || undefined;
-
   const hasChanged = isStatusChange(base, after);
-  if (hasChanged || isUnheard !== undefined) {
-    after.hearsay = hearsay && { kind: hearsay, since };
-    after.isUnheard = isUnheard || undefined;
-  }
-
   if (hasChanged) {
     after.changedAt = at;
-    after.deposedBy = deposedBy;
     after.isFirstSight = isTimeUnknown || base.isStale || base.role === "unknown";
   }
 
+  after.inferred = inferAfter(base, after, state, context, origin, hasChanged);
   return after;
+}
+
+/** Returns what is concluded after a report. Most reports change nothing, and get the old object. */
+function inferAfter(
+  base: ClusterNode,
+  after: ClusterNode,
+  state: NodeState | undefined,
+  context: ReportContext,
+  origin: Origin | undefined,
+  hasChanged: boolean,
+): Inferred {
+  const was = base.inferred;
+  const since = instant(context.at - (context.quietMs ?? 0));
+  const canBeAbsent = originTraits(origin).hasMemberReports && !saysRoleIsUnknown(state, origin);
+  const absence = canBeAbsent ? absenceAfter(base, after, since) : undefined;
+  const takenFor = takenForAfter(base, after, state);
+  const view = viewAfter(base, context.view, origin);
+
+  // How a leadership ended is kept until the node's status changes again.
+  const deposedBy = hasChanged ? context.deposedBy : was.deposedBy;
+  let { hearsay, isUnheard } = was;
+  if (hasChanged || context.isUnheard !== undefined) {
+    hearsay = context.hearsay && { kind: context.hearsay, since };
+    isUnheard = context.isUnheard || undefined;
+  }
+
+  const isSame =
+    takenFor === was.takenFor &&
+    absence === was.absence &&
+    view === was.view &&
+    deposedBy === was.deposedBy &&
+    hearsay === was.hearsay &&
+    isUnheard === was.isUnheard;
+  return isSame ? was : { takenFor, absence, view, deposedBy, hearsay, isUnheard };
+}
+
+/** A report without a state leaves a doubted or an acting leader as it is. */
+function takenForAfter(
+  base: ClusterNode,
+  after: ClusterNode,
+  state: NodeState | undefined,
+): Inferred["takenFor"] {
+  if (isRestart(base, after)) return "restarted";
+  if (state?.isUnknown && isLeading(after)) return "doubted leader";
+  const { takenFor } = base.inferred;
+  return state === undefined && takenFor !== "restarted" ? takenFor : undefined;
 }
 
 /** Parses the report's state. Returns undefined if the node keeps the one that it has. */
@@ -145,7 +179,8 @@ function viewAfter(
 ): View | undefined {
   if (origin?.witnesses) return MERGED_VIEW;
   if (reported !== undefined) return reported || undefined;
-  return base.view?.isOwn && !base.isStale ? base.view : undefined;
+  const { view } = base.inferred;
+  return view?.isOwn && !base.isStale ? view : undefined;
 }
 
 /** A node's first description is no change. */
@@ -173,7 +208,7 @@ function impliesRunning(state: NodeState, node: ClusterNode, origin: Origin | un
 function isRestart(before: ClusterNode, after: ClusterNode): boolean {
   if (after.role !== "unknown" || !after.flags.includes("running") || before.isStale) return false;
   const wasStarting = before.isInactive && before.otherWords.includes("starting");
-  return wasStarting || before.hasRestarted === true;
+  return wasStarting || before.inferred.takenFor === "restarted";
 }
 
 /** Whether the node stayed leader, even if the source could not reach it in between. */
@@ -217,7 +252,6 @@ function fieldsAfterState(
       isInactive: isInactive || base.isInactive,
       isExporter: isExporter || base.isExporter,
       ...(flags.length + otherWords.length > 0 && { flags, otherWords }),
-      ...(isLeading(base) && !isInactive && { isDoubted: true }),
     };
   }
 
@@ -229,7 +263,6 @@ function fieldsAfterState(
     otherWords,
     hasSeveralRoles,
     isStale: false,
-    ...(isUnknown && role === "leader" && !isInactive && { isDoubted: true }),
   };
 }
 

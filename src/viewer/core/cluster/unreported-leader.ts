@@ -9,7 +9,14 @@
  */
 import { type Instant, since } from "../base/index.ts";
 import { type EventMessage, originTraits, requestKindOf, isLeaderKind } from "../protocol/index.ts";
-import { type ClusterNode, isDeposed } from "./cluster-node.ts";
+import {
+  type ClusterNode,
+  actsAsLeader,
+  isDeposed,
+  isDoubted,
+  isMember,
+  withInferred,
+} from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
 
@@ -51,31 +58,38 @@ export function nodesChangedBy(
   node = cluster.nodes.get(event.source),
 ): readonly ClusterNode[] {
   if (node === undefined) return NONE;
-  if (isNewPeer(cluster, node, event, at)) return [{ ...node, isPeer: true }];
+  if (isNewPeer(cluster, node, event, at)) {
+    return [withInferred(node, { takenFor: "unlisted peer" })];
+  }
 
   // In merged local views, the members report their own roles.
-  if (node.view?.isOwn === false) return NONE;
+  if (node.inferred.view?.isOwn === false) return NONE;
   if (node.isInactive || !isLeaderKind(event.details)) return NONE;
 
   // From here on, the sender acts as a leader.
-  const mayPassForBlank = cluster.omitsBlanks === "maybe" && node.isStateless && !node.actsAsLeader;
+  const mayPassForBlank =
+    cluster.omitsBlanks === "maybe" && node.isStateless && !actsAsLeader(node);
   if (mayPassForBlank && node.role === "unknown") {
-    return [{ ...node, actsAsLeader: true }, ...deposedLeaders(cluster, at)];
+    return [asActingLeader(node), ...deposedLeaders(cluster, at)];
   }
 
-  const endsAbsence = node.absence !== undefined || cluster.counts.lastLeaders > 0;
+  const endsAbsence = node.inferred.absence !== undefined || cluster.counts.lastLeaders > 0;
   if (endsAbsence && node.role === "unknown" && (event.outcome ?? "delivered") === "delivered") {
     return withHiddenLeader(cluster, node);
   }
 
-  if (node.isDoubted === true) return [withoutDoubt(node)];
+  if (isDoubted(node)) return [withoutDoubt(node)];
   // A late call of the term in which it was deposed shows no hidden leader.
   if (isDeposed(node) && event.payload?.["term"] === node.raft?.term) return NONE;
 
   const deposed = deposedLeaders(cluster, at);
   const isHidden =
     node.role === "follower" && (deposed.length > 0 || isUnreportedLeader(cluster, node, at));
-  return isHidden ? [...deposed, { ...withoutRole(node, at), actsAsLeader: true }] : deposed;
+  return isHidden ? [...deposed, asActingLeader(withoutRole(node, at))] : deposed;
+}
+
+function asActingLeader(node: ClusterNode): ClusterNode {
+  return withInferred(node, { takenFor: "acting leader" });
 }
 
 /**
@@ -84,10 +98,11 @@ export function nodesChangedBy(
  */
 function withHiddenLeader({ nodes }: EventContext, leader: ClusterNode): readonly ClusterNode[] {
   return [...nodes.values()].flatMap((node): ClusterNode | [] => {
-    const { absence } = node;
+    const { absence } = node.inferred;
     if (absence === undefined) return [];
-    if (node === leader) return { ...node, absence: undefined };
-    return absence.isLastLeader ? { ...node, absence: { ...absence, isLastLeader: false } } : [];
+    if (node === leader) return withInferred(node, { absence: undefined });
+    if (!absence.isLastLeader) return [];
+    return withInferred(node, { absence: { ...absence, isLastLeader: false } });
   });
 }
 
@@ -97,13 +112,12 @@ export function deposedLeaders(
   at: Instant,
 ): readonly ClusterNode[] {
   if (counts.doubted === 0) return NONE;
-  const doubted = [...nodes.values()].filter((node) => node.isDoubted === true);
+  const doubted = [...nodes.values()].filter(isDoubted);
   return doubted.map((node) => withoutRole(node, at));
 }
 
 export function withoutDoubt(node: ClusterNode): ClusterNode {
-  const { isDoubted: _, ...others } = node;
-  return others;
+  return isDoubted(node) ? withInferred(node, { takenFor: undefined }) : node;
 }
 
 /**
@@ -111,15 +125,10 @@ export function withoutDoubt(node: ClusterNode): ClusterNode {
  * them lead, and so will not report them again.
  */
 export function overtakenLeaders({ nodes }: EventContext, at: Instant): readonly ClusterNode[] {
-  const follower = {
-    role: "follower",
-    actsAsLeader: undefined,
-    changedAt: at,
-    isFirstSight: true,
-  } as const;
-  return [...nodes.values()].flatMap((node) =>
-    node.actsAsLeader && !node.isStateless ? { ...node, ...follower } : [],
-  );
+  const follower = { role: "follower", changedAt: at, isFirstSight: true } as const;
+  return [...nodes.values()]
+    .filter((node) => actsAsLeader(node) && !node.isStateless)
+    .map((node) => withInferred({ ...node, ...follower }, { takenFor: undefined }));
 }
 
 export function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
@@ -129,12 +138,13 @@ export function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
 /** Whether a ghost is a member. Clients don't keep exchanging heartbeats. */
 function isNewPeer(
   cluster: EventContext,
-  { uuid, namedAt, isPeer }: ClusterNode,
+  node: ClusterNode,
   { details, outcome = "delivered" }: EventMessage,
   at: Instant,
 ): boolean {
   const { counts, origin } = cluster;
-  if (namedAt === undefined || isPeer === true || counts.listed === 0) return false;
+  const { uuid, namedAt } = node;
+  if (namedAt === undefined || isMember(node) || counts.listed === 0) return false;
   if (removedMember(cluster, uuid)?.isDeleted) return false;
   const replicates = outcome === "delivered" && isLeaderKind(requestKindOf(details));
   return replicates && since(namedAt, at) >= UNREPORTED_MS && originTraits(origin).mayOmitMembers;

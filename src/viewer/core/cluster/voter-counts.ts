@@ -10,6 +10,8 @@ import {
   isUnreachable,
   isUnasked,
   saysLeaderless,
+  isDoubted,
+  isMember,
 } from "./cluster-node.ts";
 
 export type YesNoUnknown = "yes" | "no" | "unknown";
@@ -29,7 +31,7 @@ export interface VoterCounts {
   readonly down: number;
   /** Nodes that are reported as leaders, and are neither down nor cut off. */
   readonly leaders: number;
-  /** Leaders that were later reported as `unknown`; see `ClusterNode.isDoubted`. */
+  /** Leaders that were later reported as `unknown`; see `isDoubted`. */
   readonly doubted: number;
   /** Leaders for which the source doesn't know which followers reply. */
   readonly unasked: number;
@@ -77,12 +79,10 @@ type MutableCounts = { -readonly [K in keyof VoterCounts]: VoterCounts[K] };
 /** Adds a node to the counts if `by` is 1, or removes it if `by` is -1. */
 export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1): void {
   if (node.isListed && !node.isStale) counts.listed += by;
-  if (!node.isDescribed) {
-    counts.ghosts += by;
-    if (node.isPeer !== true) return;
-  }
+  if (!node.isDescribed) counts.ghosts += by;
+  if (!isMember(node)) return;
 
-  if (node.isDoubted === true) counts.doubted += by;
+  if (isDoubted(node)) counts.doubted += by;
   const takesPart = isTakingPart(node);
   counts.members += by;
   if (takesPart === "yes") counts.membersUp += by;
@@ -103,14 +103,15 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
 
   if (takesPart === "no") {
     counts.down += by;
-  } else if ((node.role === "unknown" && !node.hasRestarted) || node.isStale) {
+  } else if ((node.role === "unknown" && node.inferred.takenFor !== "restarted") || node.isStale) {
     counts.mayLead += by;
   }
 
   countAbsence(counts, node, by);
 }
 
-function countAbsence(counts: MutableCounts, { absence, isStale }: ClusterNode, by: 1 | -1): void {
+function countAbsence(counts: MutableCounts, { inferred, isStale }: ClusterNode, by: 1 | -1): void {
+  const { absence } = inferred;
   if (absence === undefined || isStale) return;
   counts.absent += by;
   if (absence.isLeftBehind) counts.leftBehind += by;
@@ -128,7 +129,7 @@ export function countVoters(nodes: Iterable<ClusterNode>): VoterCounts {
  * of a `current` node without Raft facts.
  */
 export function isSingleExporter(node: ClusterNode): boolean {
-  return node.isExporter && !node.isStale && (node.view?.isOwn ?? node.raft === undefined);
+  return node.isExporter && !node.isStale && (node.inferred.view?.isOwn ?? node.raft === undefined);
 }
 
 /** Whether the node runs and is connected to the others. */

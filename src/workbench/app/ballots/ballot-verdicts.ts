@@ -81,9 +81,10 @@ function describeEnd(
 
   // A leader that was away had lost the lead before it met the newer term, which a replay may not reach.
   const stepDown = stepDownOf(won, session, cluster);
-  const { deposedBy, raft } = cluster.nodes.get(won.uuid) ?? {};
+  const { inferred, raft } = cluster.nodes.get(won.uuid) ?? {};
+  const knownTerm = (inferred?.deposedBy ?? raft)?.term ?? 0;
   const wasAway = lost?.how === "was cut off" || lost?.how === "went inactive";
-  if (stepDown === undefined || wasAway || ((deposedBy ?? raft)?.term ?? 0) < stepDown.newTerm) {
+  if (stepDown === undefined || wasAway || knownTerm < stepDown.newTerm) {
     // A plain exporter may list a dead leader as a follower. One that has answered since is alive.
     const isHeard = rounds.some((round) => findVoters(round, ...HEARD).includes(won.uuid));
     const isListed = lost?.how === "stepped down" && won.term === undefined && !isHeard;

@@ -66,7 +66,7 @@ export function orderedMembers(
     .map((node) => {
       const { uuid } = node;
       const side = sides.findIndex((each) => each.members.includes(uuid));
-      const isUnheard = node.isStale || node.absence !== undefined || isUnreachable(node);
+      const isUnheard = node.isStale || node.inferred.absence !== undefined || isUnreachable(node);
 
       return {
         uuid,

@@ -73,7 +73,7 @@ function isCrossed(
 
   // The reply that deposes a leader is told without an arrow.
   const deposals = step.changes.flatMap(({ node: target }) => {
-    const by = step.cluster.nodes.get(target)?.deposedBy;
+    const by = step.cluster.nodes.get(target)?.inferred.deposedBy;
     return by?.at === step.at ? { source: by.uuid, target, isLost: false, isReply: true } : [];
   });
 

@@ -84,7 +84,7 @@ function describeWin(state: AppState, now: Instant): ElectionSentence | undefine
 
   // Set `lost` only if the old leader's state is unchanged since the election. Otherwise the
   // summary must describe that node separately.
-  const isUnchanged = (old?.absence?.since ?? old?.changedAt ?? 0) <= at;
+  const isUnchanged = (old?.inferred.absence?.since ?? old?.changedAt ?? 0) <= at;
   return { ...told, rest, returned, ...(isUnchanged && { lost: lost.uuid }) };
 }
 

@@ -247,8 +247,8 @@ export function hasMemberNews(session: Session, after: number, now: Instant): bo
 }
 
 /** When a member that is missing went away. */
-export function absentSince({ absence, changedAt }: ClusterNode): number {
-  return absence?.since ?? changedAt ?? -Infinity;
+export function absentSince({ inferred, changedAt }: ClusterNode): number {
+  return inferred.absence?.since ?? changedAt ?? -Infinity;
 }
 
 /** Whether a problem has ended in this time, so that its sentence stood until then. */

@@ -163,7 +163,7 @@ export function missingClauses(
   missing: readonly MissingMember[],
 ): readonly string[] {
   // A member that one daemon misses may well be running.
-  const down = viewer?.view ? text.listedBy(shortLabel(cluster, viewer.uuid)) : "down";
+  const down = viewer?.inferred.view ? text.listedBy(shortLabel(cluster, viewer.uuid)) : "down";
   return [...groupBy(missing, ({ how }) => how)].map(([how, alike]) =>
     absenceClause(
       alike.map(({ node }) => shortLabel(cluster, node.uuid)),

@@ -6,6 +6,7 @@ import {
   isTakingPart,
   showsMetadata,
   statusOf,
+  isMember,
 } from "#viewer/core/cluster/index.ts";
 import { isUndated, possibleWriters } from "../../logs/index.ts";
 import type { Problem } from "#viewer/core/protocol/index.ts";
@@ -50,7 +51,7 @@ export function membersIn(report: Report, ongoing: readonly Problem[]): readonly
   });
 
   return [...cluster.nodes.values()]
-    .filter(({ isDescribed, isPeer }) => isDescribed || isPeer === true)
+    .filter(isMember)
     .map((node): AnswerMember => {
       const problem = labels.get(node.uuid);
       const sign = lastSigns.get(node.uuid);

@@ -71,7 +71,8 @@ function statusWord(node: ClusterNode): string {
   if (isSilentLeader(node)) return "silent";
   // Only a former member has a name without being described.
   if (status === "ghost" && node.commonName !== "") return "removed";
-  const isAbsent = status === "unknown" && node.absence && node.flags.includes("unreachable");
+  const isAbsent =
+    status === "unknown" && node.inferred.absence && node.flags.includes("unreachable");
   return isAbsent ? "unreachable" : statusText(status);
 }
 

@@ -50,7 +50,7 @@ function guessExporters(
 }
 
 function isMissing(node: ClusterNode): boolean {
-  return node.isInactive || node.absence !== undefined || node.isUnheard === true;
+  return node.isInactive || node.inferred.absence !== undefined || node.inferred.isUnheard === true;
 }
 
 /** The name of the member on that exporter's host, if there is exactly one. */

@@ -12,6 +12,7 @@ import {
   isUnreachable,
   nameOf,
   statusOf,
+  isMember,
 } from "#viewer/core/cluster/index.ts";
 import { type LastSign, type Problem, originTraits } from "#viewer/core/protocol/index.ts";
 
@@ -58,8 +59,8 @@ export function memberRows(
   const all = [...signs, ...problems.flatMap(({ lastSigns }) => lastSigns)];
   const lastSigns = new Map(all.toSorted((a, b) => a.at - b.at).map((one) => [one.member, one]));
   const ownProblems = problemsByMember(problems);
-  const members = [...cluster.nodes.values()].filter((node) => node.isDescribed || node.isPeer);
-  const isOwnView = members.some(({ view }) => view?.isOwn);
+  const members = [...cluster.nodes.values()].filter(isMember);
+  const isOwnView = members.some(({ inferred }) => inferred.view?.isOwn);
   const isWell = (node: ClusterNode): boolean =>
     !ownProblems.has(node.uuid) && isTakingPart(node) === "yes" && !isCandidate(node);
   const listed = members.length > ALL_LISTED ? members.filter((node) => !isWell(node)) : members;

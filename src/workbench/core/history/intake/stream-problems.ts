@@ -90,7 +90,7 @@ function ofAbsence(
     ...(viewer === undefined || viewer.uuid === uuid
       ? { detail: how === "out of reach" ? "down" : how }
       : {
-          detail: viewer.view && viewer.role !== "leader" ? "listed" : "reported",
+          detail: viewer.inferred.view && viewer.role !== "leader" ? "listed" : "reported",
           others: [viewer.uuid],
         }),
     from,

@@ -47,7 +47,7 @@ export function fateOfLeader(
 
   const nodes = [...cluster.nodes.values()];
   const deposed = nodes.find(
-    ({ deposedBy }) => deposedBy && deposedBy.at === cluster.leaderlessSince,
+    ({ inferred: { deposedBy } }) => deposedBy && deposedBy.at === cluster.leaderlessSince,
   );
   if (deposed) return { type: "deposed", node: deposed };
 

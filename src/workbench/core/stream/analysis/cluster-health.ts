@@ -23,6 +23,7 @@ import {
   seesOnlyMinority,
   unheardStatelessPeers,
   isFromLogs,
+  isMember,
 } from "#viewer/core/cluster/index.ts";
 import {
   type ClusterState,
@@ -97,7 +98,7 @@ function limitedToView(
 
   // `spare` holds only if all working voters are confirmed, or if too few work anyway.
   const { working, spare } = health;
-  const heard = view?.view?.heard ?? countWitnessedVoters(health, cluster) ?? working;
+  const heard = view?.inferred.view?.heard ?? countWitnessedVoters(health, cluster) ?? working;
   const confirmed = Math.min(working, heard);
   const isCounted = confirmed === working || (spare ?? 0) < 0;
 
@@ -107,7 +108,7 @@ function limitedToView(
 /** The member whose own view the stream is, if there is only one exporter. */
 function findViewingMember({ nodes, counts }: Cluster): ClusterNode | undefined {
   if (counts.exporters !== 1) return undefined;
-  return [...nodes.values()].find((node) => node.view?.isOwn && !node.isStale);
+  return [...nodes.values()].find((node) => node.inferred.view?.isOwn && !node.isStale);
 }
 
 /** Corrects the state for the view of a member that doesn't lead, and so hears few others. */
@@ -310,7 +311,7 @@ function countWorking(
   const participation = [...out].flatMap((uuid) => {
     const node = cluster.nodes.get(uuid);
     // Skip non-voters. That includes a removed member that goes on asking for votes.
-    return !(node?.isDescribed || node?.isPeer) || isLearner(node) ? [] : isTakingPart(node);
+    return node && isMember(node) && !isLearner(node) ? isTakingPart(node) : [];
   });
 
   const working = counts.up - participation.filter((takesPart) => takesPart === "yes").length;

@@ -31,7 +31,7 @@ export function doubtOfRivals(
   const names = claimants.length > 3 ? "several members" : listOf(claimants.map(nameOf));
   const listed = `${names} are listed as leaders`;
   const doubt = { clause: `${listed}, and calls have yet to show who leads` };
-  if (claimants.some(({ isUnheard }) => isUnheard)) return doubt;
+  if (claimants.some(({ inferred }) => inferred.isUnheard)) return doubt;
 
   if (!listsLate(origin) || claimants.every(({ raft }) => raft?.term)) return undefined;
   if (nodes.size > JUDGED_NODES_LIMIT) return { clause: `${listed}, and ${TOO_MANY_MEMBERS}` };

@@ -30,5 +30,5 @@ export function mainProblemOf(
 
 /** Whether the problem concerns a member that is unreachable or silent. */
 export function isOfAbsentMember({ members }: Problem, { nodes }: Cluster): boolean {
-  return members.some((uuid) => nodes.get(uuid)?.absence);
+  return members.some((uuid) => nodes.get(uuid)?.inferred.absence);
 }

@@ -98,6 +98,7 @@ function absenceOf(node: ClusterNode): MissingMember["how"] | undefined {
   if (isIsolated(node)) return "cut off";
   // Don't call a member unreachable while the others know its role: then only the source has lost
   // sight of it.
-  if (isUnreachable(node) && (node.absence || node.role === "unknown")) return "unreachable";
-  return node.absence && "silent";
+  const { absence } = node.inferred;
+  if (isUnreachable(node) && (absence || node.role === "unknown")) return "unreachable";
+  return absence && "silent";
 }

@@ -8,6 +8,7 @@ import {
   type KnownNodes,
   JUDGED_NODES_LIMIT,
   isLeading,
+  actsAsLeader,
 } from "#viewer/core/cluster/index.ts";
 import {
   type EventMessage,
@@ -28,8 +29,8 @@ export function findAnsweringPeer(
   const { source, target } = event;
   const peer = nodes.get(source);
   const leader = nodes.get(target);
-  const mayFollow = peer?.isStateless ?? peer?.actsAsLeader;
-  const lacksRole = mayFollow && peer?.role === "unknown" && !peer.isStale;
+  const mayFollow = peer && (peer.isStateless ?? actsAsLeader(peer));
+  const lacksRole = mayFollow && peer.role === "unknown" && !peer.isStale;
   if (!lacksRole || leader === undefined || !isLeading(leader)) return undefined;
   if (!originTraits(origin).showsRealCalls) return undefined;
 

@@ -110,7 +110,7 @@ export class Losses {
     const { uuid, lastCallAt, demotedAt, mayRest } = this.#suspicion;
     const node = cluster.nodes.get(uuid);
     const isBack = (contacts.of(uuid)?.sentAt ?? -Infinity) >= demotedAt;
-    if (isBack || !followsLeader(node?.role) || node.isInactive || node.hearsay) {
+    if (isBack || !followsLeader(node?.role) || node.isInactive || node.inferred.hearsay) {
       this.reset();
       return undefined;
     }
@@ -174,7 +174,7 @@ function continueSilence(
   if (lastCallAt === undefined) {
     // One that has never answered, while others do, may have been down for long.
     const contact = evidence.contacts.of(node.uuid);
-    const isUnheard = node.isUnheard ?? (contact !== undefined && !wasHeard(contact));
+    const isUnheard = node.inferred.isUnheard ?? (contact !== undefined && !wasHeard(contact));
     return isUnheard && showsReplies(evidence) ? { ...change, isLate: true } : change;
   }
 

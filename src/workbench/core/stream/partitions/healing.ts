@@ -21,7 +21,8 @@ export function countSidesApart(
   { since, until }: { readonly since: number; readonly until: Instant },
 ): number {
   const members = [...cluster.nodes.values()];
-  const isOwnView = isReachFinal(cluster) || members.some(({ view }) => view !== undefined);
+  const isOwnView =
+    isReachFinal(cluster) || members.some(({ inferred }) => inferred.view !== undefined);
   if (isOwnView || !originTraits(cluster.origin).isDirect) return sides.length;
 
   const groups = sides.map((side) =>

@@ -70,7 +70,8 @@ export function partitionAt(
   if (cluster.cuts !== undefined) return reportedPartition(cluster);
 
   const members = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
-  const isFromLocalViews = isReachFinal(present) || members.some(({ view }) => view !== undefined);
+  const isFromLocalViews =
+    isReachFinal(present) || members.some(({ inferred }) => inferred.view !== undefined);
   if (present.origin?.abridged || isFromLocalViews) {
     // Only the exporters' own word shows a partition. A past has no heartbeats, and one daemon's events
     // don't say whether they arrived.

@@ -222,7 +222,7 @@ function areCallsReported(
   caller: ClusterNode | undefined,
   { nodes, origin }: KnownNodes,
 ): boolean {
-  const viewer = [...nodes.values()].find(({ view }) => view?.isOwn);
+  const viewer = [...nodes.values()].find(({ inferred }) => inferred.view?.isOwn);
   const witnesses = origin?.witnesses?.own ?? (viewer && [viewer.uuid]);
   if (witnesses === undefined || witnesses.includes(node.uuid)) return true;
   return caller !== undefined && isLeading(caller) && witnesses.includes(caller.uuid);

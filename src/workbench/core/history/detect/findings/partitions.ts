@@ -100,7 +100,8 @@ export class PartitionDetector extends Findings<"unreachable"> implements Detect
       this.#ranAt.set(after.uuid, at);
     }
 
-    const isLongGone = isUnreachable(before) && at - (before.absence?.since ?? at) > 2 * STAGGER_MS;
+    const isLongGone =
+      isUnreachable(before) && at - (before.inferred.absence?.since ?? at) > 2 * STAGGER_MS;
     if (before.isInactive || isLongGone) this.#backAt.set(before.uuid, at);
   }
 
@@ -248,7 +249,7 @@ export class PartitionDetector extends Findings<"unreachable"> implements Detect
     const hasHealed =
       separatesMore(before, now) ||
       (origin?.reach !== undefined &&
-        missing.some((uuid) => nodes.get(uuid)?.absence !== undefined));
+        missing.some((uuid) => nodes.get(uuid)?.inferred.absence !== undefined));
     if (at - this.#foundAt < FLICKER_MS && hasHealed) return this.#begin(seen, at);
 
     // The sides of one cut may come to light one by one.

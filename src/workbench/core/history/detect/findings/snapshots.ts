@@ -51,7 +51,7 @@ export class Snapshots extends Findings<never> implements Detector {
     const index = wholeNumber(payload?.["lastIncludedIndex"]);
     const node = this.#nodes?.get(uuid);
     const lastIndex = node?.raft?.lastLogIndex ?? 0;
-    if (!index || node === undefined || node.absence !== undefined || lastIndex >= index) return;
+    if (!index || node === undefined || node.inferred.absence || lastIndex >= index) return;
 
     // A member that was frozen works off the entries that have queued up, and may need no snapshot.
     const offer = this.#offers.get(uuid);
@@ -88,7 +88,7 @@ export class Snapshots extends Findings<never> implements Detector {
 
     // Entries that were on their way may have got there first.
     const isOvertaken = (lastLogIndex ?? 0) >= index && (snapshotIndex ?? index) !== index;
-    if (isOvertaken || after?.isInactive || after?.absence) {
+    if (isOvertaken || after?.isInactive || after?.inferred.absence) {
       progress.interrupt();
     } else if (lastLogIndex !== undefined) {
       progress.onEnd(lastLogIndex, snapshotIndex, at);

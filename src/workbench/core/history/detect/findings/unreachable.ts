@@ -42,12 +42,12 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
       return this.end(uuid, at, isPast && { ended: changeBy(at) });
     }
 
-    if (this.open.has(uuid) || after.absence === undefined) return;
-    const { since: from, isLastLeader } = after.absence;
+    if (this.open.has(uuid) || after.inferred.absence === undefined) return;
+    const { since: from, isLastLeader } = after.inferred.absence;
     const isSilent = after.flags.includes("silent");
     const wasSeen = before?.isStale === false;
     const leaders = [...nodes.values()].filter(
-      (node) => isLeading(node) || node.absence?.isLastLeader,
+      (node) => isLeading(node) || node.inferred.absence?.isLastLeader,
     );
 
     this.put(uuid, {
@@ -59,7 +59,7 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
       members: [uuid],
       // A first `state` may name its exporter only after this node.
       // In merged local views it is we who miss the member, not the watched one.
-      others: wasSeen && !after.view && this.#viewer !== undefined ? [this.#viewer] : [],
+      others: wasSeen && !after.inferred.view && this.#viewer !== undefined ? [this.#viewer] : [],
       from,
       began: changeBy(from, wasSeen && !isLate),
       // One that has a successor only claimed to lead.
@@ -71,7 +71,7 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
 
   /** Strikes a leader that is seen to lose its role from the open findings. */
   #followReign(before: ClusterNode | undefined, after: ClusterNode | undefined): void {
-    if (before?.role !== "leader" || after?.role === "leader" || after?.absence) return;
+    if (before?.role !== "leader" || after?.role === "leader" || after?.inferred.absence) return;
     for (const [uuid, finding] of this.open) {
       this.put(uuid, {
         ...finding,

@@ -125,7 +125,7 @@ export class Absences {
     if (open !== undefined && open.how !== how) {
       const isBack =
         node !== undefined &&
-        !node.isUnheard &&
+        !node.inferred.isUnheard &&
         (isTakingPart(node) === "yes" || how === "cut off");
       // An exporter's past may show a return late.
       const isLate = isPast || (open.how === "down" && this.#mayHaveMoved(node, origin));
@@ -168,7 +168,8 @@ export class Absences {
     const { at, before, lastCallAt } = change;
     if (how === "cut off" && this.#isNoNewCut(change)) return;
 
-    const { uuid, absence, isFirstSight } = node;
+    const { uuid, isFirstSight } = node;
+    const { absence } = node.inferred;
     const silentFrom = absence?.since ?? silentSince(node);
     const wasUp = before !== undefined && (isTakingPart(before) === "yes" || isCutOff(before));
     const wasLeader = wasUp ? before.role === "leader" : absence?.isLastLeader === true;
@@ -208,7 +209,8 @@ export class Absences {
 
   /** A demoted leader that is found down without having been heard was silent all the while. */
   #noteUndatedSilence({ at, before }: ClusterChange): void {
-    if (!before?.isUnheard || !followsLeader(before.role) || silentSince(before) !== undefined) {
+    const wasUnheard = before?.inferred.isUnheard === true && followsLeader(before.role);
+    if (!wasUnheard || silentSince(before) !== undefined) {
       return;
     }
 
@@ -266,11 +268,11 @@ export class Absences {
 
 /** A silent leader of which only a list speaks was demoted by it, or found in it. */
 function describeUnheard(
-  { role, changedAt, isUnheard }: ClusterNode,
+  { role, changedAt, inferred }: ClusterNode,
   change: ClusterChange,
   members: MemberRoles,
 ): Partial<Absence> {
-  if (isUnheard && followsLeader(role)) {
+  if (inferred.isUnheard && followsLeader(role)) {
     return { wasLeader: true, demotedAt: changedAt ?? change.at };
   }
   if (!wasNeverHeard(change)) return {};
@@ -302,7 +304,7 @@ function findLoneMember({ nodes, counts }: MemberRoles): string | undefined {
 function howAway(node: ClusterNode, members: MemberRoles): Absence["how"] | undefined {
   if (node.isStale || !node.isDescribed) return undefined;
   if (isCutOff(node)) return "cut off";
-  if (silentSince(node) !== undefined && !node.deposedBy) return "silent";
+  if (silentSince(node) !== undefined && !node.inferred.deposedBy) return "silent";
   if (!node.isInactive) {
     return isUnreachable(node) && node.role !== "leader" ? "unreachable" : undefined;
   }

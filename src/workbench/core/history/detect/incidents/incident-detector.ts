@@ -93,7 +93,7 @@ export const LATE_ROLE_MS = 1_000;
  */
 export function awaitsRole({ before, after }: ClusterChange): boolean {
   if (!followsLeader(before?.role) || before.isStale || after?.role !== "unknown") return false;
-  return after.absence === undefined && !after.isInactive && !isUnreachable(after);
+  return after.inferred.absence === undefined && !after.isInactive && !isUnreachable(after);
 }
 
 /** Until when the regular calls of a leader went on, if it is lost in this update. */
@@ -103,7 +103,7 @@ export function lastCallOf(uuid: string, { changes }: ClusterUpdate): Instant | 
 
 /** Whether this change finds a listed leader silent that has never been heard. */
 export function wasNeverHeard({ before, after }: ClusterChange): boolean {
-  return before?.role === "leader" && after?.isUnheard === true && isSilentLeader(after);
+  return before?.role === "leader" && after?.inferred.isUnheard === true && isSilentLeader(after);
 }
 
 export function uuidOfChange({ before, after }: ClusterChange): string {

@@ -180,7 +180,7 @@ export function createLeaderlessDetector(
     if (leaderless === "yes" && open === undefined) {
       const began = loss.takeBeginning(update);
       const { uuid = "", lastCallAt } = began.lost ?? {};
-      const silentSince = members.get(uuid)?.hearsay?.since ?? lastCallAt;
+      const silentSince = members.get(uuid)?.inferred.hearsay?.since ?? lastCallAt;
       open = beginElection(update, silentSince ?? at, began, lastTerm);
       if (replaced.size > 0) open = { ...open, hadCutOffLeader: true };
     } else if (leaderless === "unknown" && open !== undefined) {
@@ -264,7 +264,8 @@ function leaderToFollow(
 
   const ledTerm = (uuid: string): number =>
     changes.find(({ before }) => before?.uuid === uuid)?.before?.raft?.term ?? 0;
-  const deposals = (uuid: string): number => Number(members.get(uuid)?.deposedBy !== undefined);
+  const deposals = (uuid: string): number =>
+    Number(members.get(uuid)?.inferred.deposedBy !== undefined);
   return leaders.toSorted((a, b) => ledTerm(b) - ledTerm(a) || deposals(a) - deposals(b))[0];
 }
 
@@ -338,9 +339,10 @@ function suspectElection(
   update: ClusterUpdate,
   ledTerm: number,
 ): OngoingElection | undefined {
-  const { absence } =
-    update.changes.find(({ after }) => after?.uuid === leader && after?.absence?.isLastLeader)
-      ?.after ?? {};
+  const change = update.changes.find(
+    ({ after }) => after?.uuid === leader && after?.inferred.absence?.isLastLeader,
+  );
+  const absence = change?.after?.inferred.absence;
   if (leader === undefined || absence === undefined) return undefined;
 
   const lost = lossOf(leader, update, undefined);
@@ -410,7 +412,7 @@ function judgeSuspicion(
   { lost, rounds }: OngoingElection,
   { members }: ClusterUpdate,
 ): YesNoUnknown {
-  const { absence } = members.get(lost?.uuid ?? "") ?? {};
+  const { absence } = members.get(lost?.uuid ?? "")?.inferred ?? {};
   const { leaderless } = members.assessment;
   if (leaderless === "unknown" && absence?.isLastLeader === true) return "unknown";
   const isWon = absence?.isLeftBehind === true && rounds.candidacies.length > 0;
@@ -530,7 +532,9 @@ function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): 
   const wasAway =
     isLate ||
     changes.some(({ before }) => before?.uuid === winner && isTakingPart(before) === "no");
-  const wasOutOfSight = changes.some(({ before }) => before?.uuid === winner && before.absence);
+  const wasOutOfSight = changes.some(
+    ({ before }) => before?.uuid === winner && before.inferred.absence,
+  );
 
   return {
     end,

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { instant } from "#viewer/core/base/index.ts";
 import { type ClusterNode, EMPTY_CLUSTER, reduce } from "#viewer/core/cluster/index.ts";
+import { NOTHING_INFERRED } from "#viewer/core/cluster/cluster-node.ts";
 import { Leaderships } from "./leaderships.ts";
 import { MemberRoles } from "./members.ts";
 
@@ -42,7 +43,10 @@ it("allows that a leader led earlier if its role was unknown for longer", () => 
   expect(leaderships.list).toEqual([{ uuid: "b", begin: 2_001, beganUnseen: true }]);
 });
 
-const SILENT = { role: "follower", hearsay: { kind: "silent", since: instant(1_500) } } as const;
+const SILENT: Partial<ClusterNode> = {
+  role: "follower",
+  inferred: { ...NOTHING_INFERRED, hearsay: { kind: "silent", since: instant(1_500) } },
+};
 
 it("counts no election for a leader that was only out of sight", () => {
   const { leaderships, become } = watch();

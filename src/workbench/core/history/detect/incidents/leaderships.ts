@@ -16,6 +16,7 @@ import {
   isUnreachable,
   seesOnlyMinority,
   silentSince,
+  isDoubted,
 } from "#viewer/core/cluster/index.ts";
 import { STAGGER_MS, originTraits, followsLeader } from "#viewer/core/protocol/index.ts";
 
@@ -53,7 +54,7 @@ function mayLeadOn(
   node: ClusterNode | undefined,
   { viewingMember }: ClusterUpdate["members"],
 ): boolean {
-  if (node?.hearsay !== undefined) return node.hearsay.kind !== "heard";
+  if (node?.inferred.hearsay !== undefined) return node.inferred.hearsay.kind !== "heard";
   return node !== undefined && viewingMember !== undefined && viewingMember !== node.uuid;
 }
 
@@ -154,11 +155,11 @@ export class Leaderships {
     const term = node?.raft?.term;
     if (this.#wasOnlyListed(leadership, update)) {
       this.#open.delete(uuid);
-    } else if (node?.hearsay !== undefined) {
+    } else if (node?.inferred.hearsay !== undefined) {
       this.#end({
         ...leadership,
-        end: instant(Math.max(leadership.begin, node.hearsay.since)),
-        ...(node.hearsay.kind !== "heard" && { cutOff: true }),
+        end: instant(Math.max(leadership.begin, node.inferred.hearsay.since)),
+        ...(node.inferred.hearsay.kind !== "heard" && { cutOff: true }),
       });
     } else if (node?.isInactive === true) {
       this.#end(
@@ -168,15 +169,15 @@ export class Leaderships {
           ...(node.isFirstSight && end === update.at && { endedUnseen: true }),
         }),
       );
-    } else if (node?.deposedBy !== undefined && !members.leaders.has(uuid)) {
+    } else if (node?.inferred.deposedBy !== undefined && !members.leaders.has(uuid)) {
       this.#end({
         ...leadership,
-        end: instant(Math.max(leadership.begin, node.deposedBy.at)),
-        deposedBy: node.deposedBy,
+        end: instant(Math.max(leadership.begin, node.inferred.deposedBy.at)),
+        deposedBy: node.inferred.deposedBy,
       });
-    } else if (node?.absence !== undefined) {
+    } else if (node?.inferred.absence !== undefined) {
       // A silence that nothing dates is counted from now, or from the rival's win.
-      const { since } = node.absence;
+      const { since } = node.inferred.absence;
       const rivals = [...this.#open.values()].filter((each) => each !== leadership);
       const isUndated = since === update.at || rivals.some(({ begin }) => begin === since);
 
@@ -254,7 +255,9 @@ export class Leaderships {
 
     const node = members.get(uuid);
     const isFromLocalViews =
-      members.viewingMember !== undefined || members.exporter === uuid || node?.view !== undefined;
+      members.viewingMember !== undefined ||
+      members.exporter === uuid ||
+      node?.inferred.view !== undefined;
     if (isFromLocalViews) return true;
 
     // Nobody is elected twice in a term, so its own report of the same term proves one reign.
@@ -264,7 +267,9 @@ export class Leaderships {
     const isSameTerm = term !== undefined && term === this.#unresigned.get(uuid);
     if (!isSameTerm || !(hasMemberReports || isBridge) || this.#wasBlind) return false;
 
-    return previous.cutOff === true || findNodeBefore(uuid, changes)?.absence !== undefined;
+    return (
+      previous.cutOff === true || findNodeBefore(uuid, changes)?.inferred.absence !== undefined
+    );
   }
 
   /** Whether a new leader may have led before this update, without being seen to. */
@@ -295,7 +300,7 @@ export class Leaderships {
   /** Whether we would have seen this node lead, although its role was unknown. */
   #wasInSight(uuid: string, before: ClusterNode | undefined, at: Instant): boolean {
     // A deposed leader has no known role, but goes on reporting.
-    if (before?.deposedBy !== undefined && !isUnreachable(before)) return true;
+    if (before?.inferred.deposedBy !== undefined && !isUnreachable(before)) return true;
     return this.#awaited?.uuid === uuid && at - this.#awaited.at <= LATE_ROLE_MS;
   }
 
@@ -334,9 +339,9 @@ export class Leaderships {
   /** Notes what has become known of a leader that is listed as a follower. */
   #noteDemotion({ at, before, after }: ClusterChange): void {
     if (!before || !after || after.isInactive || isSilentLeader(after)) return;
-    if (!(before.isUnheard ?? after.isUnheard)) return;
+    if (!(before.inferred.isUnheard ?? after.inferred.isUnheard)) return;
     if (before.role === "leader" && after.role === "leader") return;
-    if (silentSince(before) !== undefined && !after.isUnheard) {
+    if (silentSince(before) !== undefined && !after.inferred.isUnheard) {
       this.#heard = { uuid: after.uuid, at };
     }
 
@@ -344,7 +349,8 @@ export class Leaderships {
     const last = this.#ended[index];
     if (last === undefined || last.demotion === "silent") return;
 
-    const since = followsLeader(before.role) && !before.hearsay ? silentSince(after) : undefined;
+    const since =
+      followsLeader(before.role) && !before.inferred.hearsay ? silentSince(after) : undefined;
     if (since !== undefined) {
       const { hadRested: _, ...rest } = last;
       this.#ended[index] = {
@@ -354,7 +360,7 @@ export class Leaderships {
       };
     } else {
       const { demotion: _, ...rest } = last;
-      this.#ended[index] = after.isUnheard ? { ...rest, demotion: "unheard" } : rest;
+      this.#ended[index] = after.inferred.isUnheard ? { ...rest, demotion: "unheard" } : rest;
     }
   }
 
@@ -377,8 +383,9 @@ function wasMomentaryReturn({ hasReturned, term, begin, end = begin }: Leadershi
 
 /** Whether this change shows that the majority has gone on without the last leader. */
 function leavesLastLeaderBehind({ before, after }: ClusterChange): boolean {
-  const wasLast = before?.absence?.isLastLeader === true || before?.isDoubted === true;
-  return wasLast && after?.absence?.isLeftBehind === true;
+  const wasLast =
+    before !== undefined && (before.inferred.absence?.isLastLeader === true || isDoubted(before));
+  return wasLast && after?.inferred.absence?.isLeftBehind === true;
 }
 
 /** Finds the change in which a leader got its role. There is none if it had the role already. */

@@ -20,6 +20,7 @@ import {
   isSingleExporter,
   isTakingPart,
   isFrozen,
+  isMember,
 } from "#viewer/core/cluster/index.ts";
 import { followsLeader } from "#viewer/core/protocol/index.ts";
 
@@ -120,7 +121,7 @@ export class MemberRoles {
   findUnknownVoters(limit: number): readonly string[] {
     if (this.votersUp !== undefined) return [];
     return [...this.nodes.values()]
-      .filter((node) => (node.isDescribed || node.isPeer === true) && !isLearner(node))
+      .filter((node) => isMember(node) && !isLearner(node))
       .filter((node) => isTakingPart(node) === "unknown")
       .slice(0, limit)
       .map(({ uuid }) => uuid);
@@ -154,7 +155,7 @@ export class MemberRoles {
       this.nodes.set(uuid, after);
     }
 
-    if (after?.view?.isOwn) {
+    if (after?.inferred.view?.isOwn) {
       this.#viewingMember = uuid;
     } else if (this.#viewingMember === uuid) {
       this.#viewingMember = undefined;
@@ -187,7 +188,7 @@ export class MemberRoles {
    * seen to win, its own term has not fallen, and some node still has the newer one.
    */
   #hasMissedElection(before: ClusterNode, term: number): boolean {
-    const isBack = before.role === "leader" || before.absence !== undefined;
+    const isBack = before.role === "leader" || before.inferred.absence !== undefined;
     const hasKeptTerm = term >= (before.raft?.term ?? 0);
     if (!isBack || !hasKeptTerm) return false;
 

@@ -4,7 +4,7 @@
  * after the other, and the cluster was never in the states in between.
  */
 import { type Instant, START, instant, extended } from "#viewer/core/base/index.ts";
-import type { ClusterChange } from "#viewer/core/cluster/index.ts";
+import { type ClusterChange, isDoubted } from "#viewer/core/cluster/index.ts";
 import type { PauseKind } from "#viewer/core/event-log/index.ts";
 import { type EventMessage, type Origin, electionKindOf } from "#viewer/core/protocol/index.ts";
 import {
@@ -224,7 +224,7 @@ export class HistoryBuilder {
    * timestamps. Its beginning must then be judged first, or the leadership would be missed.
    */
   #endsNewLeader({ before, after }: ClusterChange): boolean {
-    if (before?.role !== "leader" || before.isDoubted === true) return false;
+    if (before?.role !== "leader" || isDoubted(before)) return false;
     const isOver =
       after?.role !== "leader" || (after.raft?.term ?? 0) > (before.raft?.term ?? Infinity);
     const began = (change: ClusterChange): boolean => change.after?.uuid === before.uuid;

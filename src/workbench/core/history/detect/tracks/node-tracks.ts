@@ -7,6 +7,7 @@ import {
   isCutOff,
   nameOf,
   statusOf,
+  isMember,
 } from "#viewer/core/cluster/index.ts";
 import { Track } from "./track.ts";
 
@@ -52,7 +53,7 @@ export function isMemberCode(code: number): boolean {
 export function statusCodeOf(node: ClusterNode | undefined): number {
   if (node === undefined) return ABSENT;
   const status = statusOf(node);
-  if (status === "ghost") return node.isPeer === true ? UNKNOWN : GHOST;
+  if (status === "ghost") return isMember(node) ? UNKNOWN : GHOST;
   return STATUS_BY_PRIORITY.indexOf(status) + (isCutOff(node) ? CUT_OFF : 0);
 }
 

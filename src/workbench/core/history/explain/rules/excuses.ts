@@ -59,7 +59,7 @@ export function disturbanceNoticedLate(change: Succession, news: News): boolean 
 /** Nothing was heard of the former leader since it led, so it may have been away all that time. */
 export function formerFoundAway(change: Succession, news: News): boolean {
   if (news.type !== "disturbance" || news.member?.uuid !== change.former) return false;
-  return news.member.role === "leader" || news.member.absence !== undefined;
+  return news.member.role === "leader" || news.member.inferred.absence !== undefined;
 }
 
 /**
@@ -70,7 +70,7 @@ export function formerStaysSilent(change: Succession, news: News): boolean {
   return (
     news.type === "scan" &&
     news.at - change.begin >= NOTICED_MS &&
-    news.nodes.get(change.former)?.absence !== undefined
+    news.nodes.get(change.former)?.inferred.absence !== undefined
   );
 }
 

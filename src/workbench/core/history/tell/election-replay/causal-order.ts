@@ -67,7 +67,7 @@ export function orderSteps(
   // A leader that was cut off may be deposed much later, which is then no cause.
   const loss = records.changes.find(
     (change) =>
-      (!change.after?.deposedBy || span.lost?.deposedBy !== undefined) &&
+      (!change.after?.inferred.deposedBy || span.lost?.deposedBy !== undefined) &&
       isLossReportedLate(change, records) &&
       isInTime(change),
   );
@@ -140,7 +140,7 @@ function hasEndedTerm(
  */
 function isLossReportedLate(change: ChangeRecord, { leader }: ElectionRecords): boolean {
   const { node, before, after, at } = change;
-  const isLate = after?.deposedBy !== undefined || (goneSince(change) ?? at) < at;
+  const isLate = after?.inferred.deposedBy !== undefined || (goneSince(change) ?? at) < at;
   return node === leader?.uuid && before?.role === "leader" && isLate;
 }
 
@@ -153,10 +153,11 @@ function isAfterCause(
   if (isNewlyCutOff && lost?.how === "went inactive" && Math.abs(at - from) < LATE_REPORT_MS / 4) {
     return false;
   }
-  const isOther = isFromCause && node !== lost?.uuid && !before?.absence;
+  const isOther = isFromCause && node !== lost?.uuid && !before?.inferred.absence;
   if (at < shownAt - LATE_REPORT_MS) return false;
-  const deposedAt = before?.role === "leader" ? after?.deposedBy?.at : undefined;
-  return ((isOther && (deposedAt ?? after?.absence?.since)) || at) >= from - LATE_REPORT_MS;
+  const deposedAt = before?.role === "leader" ? after?.inferred.deposedBy?.at : undefined;
+  const lostAt = deposedAt ?? after?.inferred.absence?.since;
+  return ((isOther && lostAt) || at) >= from - LATE_REPORT_MS;
 }
 
 /**
@@ -165,7 +166,7 @@ function isAfterCause(
  */
 function withCauseFirst(drafts: StepDraft[], loss: ChangeRecord | undefined): readonly StepDraft[] {
   const cause = drafts.findIndex(({ kind, changes }) => kind === "role" && changes[0] === loss);
-  const lostAt = (loss && !loss.after?.deposedBy && goneSince(loss)) || -Infinity;
+  const lostAt = (loss && !loss.after?.inferred.deposedBy && goneSince(loss)) || -Infinity;
   const first = drafts.findIndex(
     ({ campaign, isEarlyCause }) =>
       campaign !== undefined && !isEarlyCause && campaign.first.at >= lostAt - LATE_REPORT_MS,
@@ -185,7 +186,7 @@ export function withDeposerFirst(drafts: readonly StepDraft[]): readonly StepDra
   const first = drafts.findIndex(({ campaign, isEarlyCause }) => campaign && !isEarlyCause);
   const { campaign } = drafts[first] ?? {};
   const place = drafts.findIndex(({ kind, changes: [change] }, index) => {
-    const by = change?.before?.role === "leader" ? change.after?.deposedBy : undefined;
+    const by = change?.before?.role === "leader" ? change.after?.inferred.deposedBy : undefined;
     const isByIt = by && by.uuid === campaign?.node && by.term === campaign.term;
     const isAfter = isByIt && !campaign.isPreVote && campaign.first.at < by.at + LATE_REPORT_MS;
     return kind === "role" && index < first && isAfter;
@@ -195,7 +196,7 @@ export function withDeposerFirst(drafts: readonly StepDraft[]): readonly StepDra
 
   const next = drafts.findIndex(({ kind }, index) => index > first && kind !== "silent");
   const isAsked = drafts[next]?.kind === "requests" && drafts[next].campaign === campaign;
-  const deposedAt = deposal.changes[0]?.after?.deposedBy?.at ?? 0;
+  const deposedAt = deposal.changes[0]?.after?.inferred.deposedBy?.at ?? 0;
   const earlier = drafts.findLastIndex(
     ({ kind, changes: [change] }) => kind === "role" && change && change.at < deposedAt,
   );

@@ -9,7 +9,8 @@ export function withDeposingStep(replay: ElectionReplay, nameOf: NameOfUuid): El
     const { kind, at, offset, cluster, messages, tallies } = deposal;
     const { source = "", target = "", text } = messages[0] ?? {};
     const leader = replay.folded[place - 1]?.cluster.nodes.get(target);
-    if (!text || !leader || !isLeading(leader) || !cluster.nodes.get(target)?.deposedBy) continue;
+    const deposedBy = cluster.nodes.get(target)?.inferred.deposedBy;
+    if (!text || !leader || !isLeading(leader) || !deposedBy) continue;
 
     const nodes = new Map(cluster.nodes).set(target, leader);
     const step: ReplayStep = {

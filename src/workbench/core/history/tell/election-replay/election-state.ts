@@ -130,7 +130,8 @@ export class ElectionState {
     }
 
     if (after === undefined || after.isInactive) this.#grants.delete(node);
-    if (after?.deposedBy && before?.role === "leader") this.#showDeposer(after.deposedBy);
+    const deposedBy = after?.inferred.deposedBy;
+    if (deposedBy && before?.role === "leader") this.#showDeposer(deposedBy);
   }
 
   /** A deposal is told first, so the report of the higher term may belong to a later step. */

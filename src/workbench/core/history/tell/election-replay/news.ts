@@ -43,7 +43,9 @@ function isOfLeader({ changes: [change] }: StepDraft): boolean {
 
 function isDeposal(draft: StepDraft): boolean {
   return (
-    draft.kind === "role" && isOfLeader(draft) && draft.changes[0]?.after?.deposedBy !== undefined
+    draft.kind === "role" &&
+    isOfLeader(draft) &&
+    draft.changes[0]?.after?.inferred.deposedBy !== undefined
   );
 }
 
@@ -61,7 +63,7 @@ function isToldLoss(
   if (!followsLeader(after?.role) || after.isInactive) return false;
 
   const earlier = singles.filter((each) => each.index < index);
-  const isSilent = after.isUnheard && lost?.uuid === node && lost?.how === "fell silent";
+  const isSilent = after.inferred.isUnheard && lost?.uuid === node && lost?.how === "fell silent";
   if (isSilent) return (lost.at ?? from) <= (earlier[0]?.step.at ?? -Infinity);
   return earlier
     .flatMap(({ draft: { campaign, messages } }) => (campaign?.isPreVote ? [] : messages))
@@ -107,7 +109,7 @@ function tellGroup(group: readonly [Single, ...Single[]], context: WordingContex
   const nodes = [...new Set(changes.map(({ node }) => node))];
 
   if (verb === undefined || (verb !== BACK && nodes.length === 1)) {
-    const by = isDeposal(first.draft) ? changes[0]?.after?.deposedBy : undefined;
+    const by = isDeposal(first.draft) ? changes[0]?.after?.inferred.deposedBy : undefined;
     const reply = by && state.deposingReply(nodes[0] ?? "", by);
     return beatOf(first, last, reply ? { messages: [reply] } : {});
   }
@@ -139,7 +141,7 @@ export function describeAbsence(
   const [change] = draft?.kind === "candidacy" && isBack(draft, context) ? draft.changes : [];
   if (change?.before === undefined) return undefined;
   const { node, before, at: until } = change;
-  const since = before.absence?.since ?? before.changedAt;
+  const since = before.inferred.absence?.since ?? before.changedAt;
   if (since === undefined) return undefined;
 
   const name = context.nameOf(node);

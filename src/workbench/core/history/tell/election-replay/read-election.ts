@@ -183,7 +183,7 @@ export function withLossReportsMerged(reports: readonly MessageRecord[]): readon
 /** Since when a member has been gone, if that is earlier than this change shows. */
 export function goneSince({ after, lastCallAt }: ChangeRecord): Instant | undefined {
   const isDown = after === undefined || after.isInactive;
-  return after?.absence?.since ?? (isDown ? lastCallAt : undefined);
+  return after?.inferred.absence?.since ?? (isDown ? lastCallAt : undefined);
 }
 
 export function isWin({ before, after }: ChangeRecord): boolean {

@@ -216,7 +216,7 @@ function createCause(
   const own = opening.find(({ changes }) => changes[0]?.node === lost.uuid);
   const isTold =
     (firstRecord(own)?.at ?? Infinity) - at < LATE_REPORT_MS &&
-    own?.changes[0]?.after?.hearsay?.kind !== "silent";
+    own?.changes[0]?.after?.inferred.hearsay?.kind !== "silent";
   if (isTold || at > first.at + LATE_REPORT_MS) return undefined;
 
   return makeCause(words, at < first.at ? at : first.at);
@@ -249,8 +249,10 @@ function firstRecord(draft: StepDraft | undefined): TimedRecord | undefined {
   const [change] = draft?.changes ?? [];
   if (draft?.kind === "gap") return change ?? draft.end;
 
-  const deposedAt = change?.before?.role === "leader" ? change.after?.deposedBy?.at : undefined;
-  const since = change && !change.before?.absence ? (deposedAt ?? goneSince(change)) : undefined;
+  const deposedAt =
+    change?.before?.role === "leader" ? change.after?.inferred.deposedBy?.at : undefined;
+  const since =
+    change && !change.before?.inferred.absence ? (deposedAt ?? goneSince(change)) : undefined;
   if (change === undefined || since === undefined) return draft?.messages[0] ?? change;
 
   return { record: change.record, at: since, ts: change.ts && change.ts - (change.at - since) };

@@ -100,11 +100,11 @@ function describeGap({ changes }: StepDraft, { state, nameOf }: WordingContext):
 function describeRole(change: ChangeRecord, context: WordingContext): StepWording {
   const label = `${context.nameOf(change.node)} ${describeChange(change, "role", context.span).text}`;
   const { before, after } = change;
-  if (after?.deposedBy && before?.role === "leader") {
+  if (after?.inferred.deposedBy && before?.role === "leader") {
     return {
       label,
       headline: `${label}.`,
-      explanation: `${deposalText(after.deposedBy, context.nameOf)}.`,
+      explanation: `${deposalText(after.inferred.deposedBy, context.nameOf)}.`,
     };
   }
 
@@ -134,11 +134,11 @@ export function describeChange(
 function verbOf({ node, before, after }: ChangeRecord, lost: Election["lost"]): string {
   if (after === undefined) return "leaves the cluster";
   if (after.isInactive) return isFrozen(after) ? "is frozen" : "goes down";
-  if (after.hearsay) return "is no longer followed";
+  if (after.inferred.hearsay) return "is no longer followed";
   if (before?.isInactive === true) return "is back";
 
   const was = before ?? after;
-  if (after.deposedBy && was.role === "leader") return "is deposed";
+  if (after.inferred.deposedBy && was.role === "leader") return "is deposed";
 
   if (isIsolated(after) !== isIsolated(was)) {
     return isIsolated(was) ? "is reconnected" : "is cut off";
@@ -155,7 +155,7 @@ function verbOf({ node, before, after }: ChangeRecord, lost: Election["lost"]): 
 
   // A later sign of life proves a step-down, and the history has weighed that.
   const hasSteppedDown = lost?.uuid === node && lost.how === "stepped down";
-  if (after.isUnheard && !hasSteppedDown) return "no longer leads";
+  if (after.inferred.isUnheard && !hasSteppedDown) return "no longer leads";
   return was.role === "leader" ? "steps down" : "follows";
 }
 

@@ -6,6 +6,7 @@ import {
   isLearner,
   majorityOf,
   mayLackVoterChange,
+  isMember,
 } from "#viewer/core/cluster/index.ts";
 import type { EventLog } from "#viewer/core/event-log/index.ts";
 import { originTraits } from "#viewer/core/protocol/index.ts";
@@ -116,5 +117,5 @@ export function isVoter(node: ClusterNode | undefined): boolean {
 }
 
 function isKnown(node: ClusterNode | undefined): node is ClusterNode {
-  return node !== undefined && (node.isDescribed || node.isPeer === true);
+  return node !== undefined && isMember(node);
 }

@@ -101,7 +101,8 @@ export function createNarrator(): Narrator {
       return narration(`${name} is inactive, seen from ${nameOf(viewer)}`);
     }
 
-    if (after.hearsay !== undefined || (after.isUnheard && followsLeader(after.role))) {
+    const { hearsay, isUnheard } = after.inferred;
+    if (hearsay !== undefined || (isUnheard && followsLeader(after.role))) {
       return { text: `${name} is no longer named as leader`, isAboutLeadership: true };
     }
 
@@ -138,7 +139,9 @@ export function createNarrator(): Narrator {
     describe(change, hasWaited) {
       // Nothing can be timed from or to a change that has waited for the reader.
       if (hasWaited) loss &&= { ...loss, at: undefined };
-      if (change.after?.isExporter) viewer = change.after.view?.isOwn ? change.after : undefined;
+      if (change.after?.isExporter) {
+        viewer = change.after.inferred.view?.isOwn ? change.after : undefined;
+      }
       const sentence = withNewName(sentenceOf(change), change);
       trackLeaders(change);
       if (hasWaited) loss &&= { ...loss, at: undefined };
@@ -186,11 +189,12 @@ const NO_ANSWER = "stopped answering";
 function lossOf(after: ClusterNode | undefined): string | undefined {
   if (after === undefined) return "left";
   if (after.isInactive) return "went down";
-  if (after.hearsay) return after.hearsay.kind === "silent" ? NO_ANSWER : undefined;
+  const { hearsay, isUnheard } = after.inferred;
+  if (hearsay) return hearsay.kind === "silent" ? NO_ANSWER : undefined;
   if (isIsolated(after)) return "was cut off";
   // An unreachable leader may or may not have stepped down, so say only that it stopped answering.
   if (isUnreachable(after)) return NO_ANSWER;
-  return after.role === "unknown" || after.isUnheard ? undefined : "stepped down";
+  return after.role === "unknown" || isUnheard ? undefined : "stepped down";
 }
 
 /** The sentence for a node that has left. A ghost gets none, because it was never a member. */

@@ -1,6 +1,6 @@
 /** One member at its position: what it had reported by then, and what its messages prove. */
 import { instant } from "#viewer/core/base/index.ts";
-import { type ClusterNode, isUnreachable } from "#viewer/core/cluster/index.ts";
+import { type ClusterNode, isUnreachable, withInferred } from "#viewer/core/cluster/index.ts";
 import { type ExporterHabits, LATE_REPORT_MS, habitsOf } from "#viewer/core/protocol/index.ts";
 import type { Evidence, MemberLog, Standing } from "../../../stream/replicated-log/index.ts";
 import type { Position } from "./consistent-cut.ts";
@@ -87,5 +87,6 @@ function withStanding(
   const shown = isAway(node) && soon && !isAway(soon) ? { ...soon, requests: node.requests } : node;
   const { votedFor, ...raft } = node.raft ?? {};
   const vote = raft.term === term && votedFor !== undefined && { votedFor };
-  return { ...shown, role, deposedBy: undefined, raft: { ...raft, ...vote, term } };
+  const moved = { ...shown, role, raft: { ...raft, ...vote, term } };
+  return withInferred(moved, { deposedBy: undefined });
 }

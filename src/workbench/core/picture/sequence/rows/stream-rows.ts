@@ -414,7 +414,7 @@ function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
   }
 
   let text =
-    statusChangeText(status, was, !after.isUnheard) ??
+    statusChangeText(status, was, !after.inferred.isUnheard) ??
     (followsLeader(status) ? "follows" : statusText(status));
   if (term !== undefined) text = `${status === "leader" ? "leads" : "candidate,"} term ${term}`;
 
