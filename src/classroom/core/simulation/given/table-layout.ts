@@ -164,7 +164,7 @@ function isTitle(line: TableLine, all: readonly TableLine[]): boolean {
   return !(isWrittenAlike && isShort && (terms === 1 || entries[0]?.text.length === 1));
 }
 
-/** Whether a line is a log with signs between its terms, as "Ann: 1/1/4", and not a dated title. */
+/** Whether a line is a log with signs between its terms, as "Ann: 1/1/4", and not a title. */
 function isMistyped(line: TableLine, last: TableLine): boolean {
   const { name, entries } = rowOf(line);
   const termsOf = (row: TableLine): string =>
@@ -175,6 +175,9 @@ function isMistyped(line: TableLine, last: TableLine): boolean {
   if (!/^\d/.test(entries[0]?.text ?? "")) return false;
   if (/^leader$/i.test(name)) return true;
   if (hasColon(line) !== hasColon(last) || name.length > GIVEN_LIMITS.name) return false;
+
+  // A title has words after its number, as in "Example: 5-node cluster".
+  if (/^\d+[ -]\p{L}{2}/u.test(termsOf(line))) return false;
 
   const numbers = termsOf(line).match(/\d+/g) ?? [];
   if (signOf(line) === undefined || numbers.some(({ length }) => length === 4)) return false;
