@@ -189,6 +189,10 @@ for (const [what, path, deck] of [
     await clock.pass(5_000);
     resolve();
     await expect(stepOf(page)).toContainText(" of ");
+    await page.waitForFunction("resumed.has(frameInView())");
+
+    // The frame never got that press, so no answer will come.
+    await clock.pass(20_000);
     await expect(slideOf(page).locator("iframe")).toHaveAttribute("title", "An election");
   });
 }
