@@ -6,8 +6,8 @@ import { summarize } from "./summarize.ts";
 
 const LECTURE = new URL("../slow-motion/pfsd-lecture.ndjson.gz", import.meta.url);
 
-function toldAt(time: string) {
-  const { store, live } = watchRun(LECTURE, time);
+function toldAt(time: string, recording = LECTURE) {
+  const { store, live } = watchRun(recording, time);
   const [state, now] = [store.getState(), live.liveTime()];
   const connection = connectionOf(state, now);
   const sentence = summarize(state, now, buildStatusLine(state, now, connection), connection);
@@ -27,4 +27,14 @@ test.each([
   ["18:17:50.500", "the election before it has not been read"],
 ])("no return is told at %s: %s", (time) => {
   expect(toldAt(time).hasReplay).toBe(false);
+});
+
+test("an old leader that has come back follows nobody while it is a candidate", () => {
+  const recording = new URL(
+    "../../../../tests/fixtures/lectures/pfsd-writes-and-restarts.ndjson.gz",
+    import.meta.url,
+  );
+  const { text, hasReplay } = toldAt("21:08:18.619", recording);
+  expect(text).toMatch(/^host-5 leads\./);
+  expect(hasReplay).toBe(false);
 });

@@ -29,6 +29,7 @@ export function describeReturn(state: AppState, { at: now, missing }: Situation)
   // What came just before it must have been read.
   const after = instant(Math.min(at, now - SHORTEST_READING_MS));
   const isOvertaken =
+    cluster.nodes.get(member)?.role === "candidate" ||
     missing.some(({ node }) => node.uuid === member) ||
     findTurningPoints(session).wins.some((win) => win > after && win <= now) ||
     hasMemberNews(session, after, now) ||
