@@ -1,6 +1,7 @@
 /** What a running page says of why a leader went, and of those who lost the election. */
 import { describe, expect, it } from "vitest";
-import { replaysIn, shownIn } from "#tests/support/app/exporter-runs.ts";
+import { replaysIn, shownIn, watchRun } from "#tests/support/app/exporter-runs.ts";
+import { drawnPage } from "#tests/support/app/drawn-page.ts";
 import { watch } from "#tests/support/app/watched-cluster.ts";
 import { toldWin } from "#tests/support/core/wins.ts";
 import { findFreshStepDown, winsInView } from "#workbench/app/store/wins-in-view.ts";
@@ -55,6 +56,11 @@ describe("a step-down", () => {
     expect(stepDown()?.by).toEqual({ uuid: "e", how: "answers" });
     read(200);
     expect(stepDown()).toBeUndefined();
+  });
+
+  it("is no news if it happened while the connection was broken", () => {
+    const { store } = watchRun("pfsd-reconnect", "12:05:17.676");
+    expect(drawnPage(store).sentence()).toBe("After the reconnection, host-2 leads.");
   });
 
   it.each([
