@@ -10,4 +10,5 @@ export { separatesMore } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
 export { type Basis, type When, UNWATCHED, changeBetween, changeBy } from "./when.ts";
 export { memberState, problemsByMember } from "./member-state.ts";
-export { complaintsText, sumOfComplaints } from "./kinds/unreachable.ts";
+export { complaintsText } from "./kinds/unreachable.ts";
+export { sumOfComplaints } from "./complaint-sum.ts";

@@ -11,7 +11,6 @@ import {
   describeSituation,
   type Situation,
 } from "#workbench/core/stream/analysis/index.ts";
-import { statusLineText } from "./status-line.text.ts";
 import { lastConfirmation, timedUntil, type AppState, situationInView } from "../../store/index.ts";
 
 export interface DescribedHealth extends Health {
@@ -20,21 +19,6 @@ export interface DescribedHealth extends Health {
   readonly isLastKnown: boolean;
   /** How long ago this was true: “14.0 s”. Empty while messages confirm it, or if that is unknown. */
   readonly age: string;
-}
-
-/** Says who leads: “node-3 leads”, or “Last known, 14.0 s ago: node-3 led”. */
-export function leadershipSentence({
-  isLastKnown,
-  age,
-  headline,
-  lastKnown,
-  viewer,
-}: DescribedHealth): string {
-  const state =
-    !isLastKnown || lastKnown === ""
-      ? headline
-      : statusLineText.health.lastKnownAgo(age, lastKnown);
-  return viewer === undefined ? state : `${state}, ${statusLineText.health.asSeenBy(viewer)}`;
 }
 
 /**

@@ -325,22 +325,6 @@ function connectionWords(found: Case): ProblemWords {
   };
 }
 
-/** The number and the times of all these complaints. Undefined if there are none. */
-export function sumOfComplaints(all: readonly Complaints[]): Complaints | undefined {
-  return all.reduce<Complaints | undefined>(
-    (sum, each) =>
-      sum === undefined
-        ? each
-        : {
-            count: sum.count + each.count,
-            from: Math.min(sum.from, each.from),
-            until: Math.max(sum.until, each.until),
-            fault: sum.fault === each.fault ? sum.fault : undefined,
-          },
-    undefined,
-  );
-}
-
 const COMPLAINT_NOUNS = new Map<string | undefined, string>([
   ["timed out", "timeout"],
   ["refused", "refused connection"],
