@@ -4,6 +4,7 @@ import { UUIDS, event, heartbeats, node, nodechange } from "../support/wire.ts";
 import { sequenceOf, sequenceWith } from "../support/sequence.ts";
 import { later } from "../support/page-clock.ts";
 import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { viewSwitchText } from "#workbench/app/sequence/view-switch.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 import { timeText } from "#workbench/app/timeline/time.text.ts";
 
@@ -17,7 +18,7 @@ test("the sequence stands instead of the graph or beside it, and a link keeps wh
   await raftglass.show(exporter.address);
   const sequence = sequenceOf(page);
   await expect(sequence.part).toBeHidden();
-  await sequence.choose(sequenceText.viewModes.diagram);
+  await sequence.choose(viewSwitchText.viewModes.diagram);
   await expect(sequence.canvas).toBeVisible();
   await expect(raftglass.graph).toBeHidden();
   await expect(page).toHaveURL(/view=diagram/);

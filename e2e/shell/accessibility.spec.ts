@@ -11,6 +11,7 @@ import { pageText } from "#workbench/app/ui/page.text.ts";
 import { pictureText } from "#workbench/app/graph/picture.text.ts";
 import { headerText } from "#workbench/app/header/header.text.ts";
 import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { viewSwitchText } from "#workbench/app/sequence/view-switch.text.ts";
 
 const [FIRST = ""] = UUIDS;
 
@@ -113,9 +114,9 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       // Neither an alarm nor the notice of a silent stream comes over the sequence meanwhile.
       exporter.greeting = exporter.greeting.filter((text) => !text.includes("nodechange"));
       await raftglass.show(exporter.address, 6);
-      const views = page.getByRole("group", { name: sequenceText.view });
+      const views = page.getByRole("group", { name: viewSwitchText.view });
       if (isPhone) await page.getByRole("button", { name: pageText.panels.hide }).click();
-      await chooseView(page, sequenceText.viewModes.diagram);
+      await chooseView(page, viewSwitchText.viewModes.diagram);
       const sequence = page.getByRole("region", { name: sequenceText.label, exact: true });
       await expect(sequence).toContainText("9 messages in");
       await playButton(page).click();
@@ -131,7 +132,7 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       await expect(sequence.getByRole("region", { name: sequenceText.selected })).toBeVisible();
       await look(raftglass, "a selected message");
       await isUncovered(sequence.getByRole("button", { name: sequenceText.findSimilar }));
-      await chooseView(page, sequenceText.viewModes.both);
+      await chooseView(page, viewSwitchText.viewModes.both);
       await look(raftglass, "graph and sequence");
       await isUncovered(sequence.getByRole("button", { name: sequenceText.menu }));
     });

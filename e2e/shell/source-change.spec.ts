@@ -4,6 +4,7 @@ import type { Page } from "@playwright/test";
 import { changeSource } from "../support/find.ts";
 import { eventsText } from "#workbench/app/panels/events/events.text.ts";
 import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { viewSwitchText } from "#workbench/app/sequence/view-switch.text.ts";
 import { startText } from "#workbench/app/start/start.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 import { logsText } from "#diagnosis/app/logs.text.ts";
@@ -91,7 +92,7 @@ test("the nodes, the messages and the sequence of another cluster are unfiltered
   await raftglass.tab(titles.events);
   const node = page.getByRole("combobox", { name: eventsText.filters.node });
   await node.selectOption("node-3");
-  await page.getByRole("button", { name: sequenceText.viewModes.diagram, exact: true }).click();
+  await page.getByRole("button", { name: viewSwitchText.viewModes.diagram, exact: true }).click();
   const search = page.getByRole("searchbox", { name: sequenceText.search });
   await search.fill("from:node-3");
   await expect(page).toHaveURL(/find=/);

@@ -5,6 +5,7 @@ import { expect } from "./fixtures.ts";
 import { PageClock, later } from "./page-clock.ts";
 import type { Raftglass } from "./raftglass.ts";
 import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
+import { viewSwitchText } from "#workbench/app/sequence/view-switch.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 
 /** The caption changes its count no more often than this. */
@@ -27,7 +28,7 @@ export function sequenceOf(page: Page) {
     card: part.getByRole("region", { name: sequenceText.selected }),
     choose: (view: string) =>
       page
-        .getByRole("group", { name: sequenceText.view, exact: true })
+        .getByRole("group", { name: viewSwitchText.view, exact: true })
         .getByRole("button", { name: view })
         .click(),
   };
@@ -48,7 +49,7 @@ export async function sequenceWith(
   await expect.poll(() => raftglass.records()).toBeGreaterThanOrEqual(before + messages.length);
   await raftglass.tab(pageText.panels.titles.nodes);
   const sequence = sequenceOf(page);
-  await sequence.choose(sequenceText.viewModes.diagram);
+  await sequence.choose(viewSwitchText.viewModes.diagram);
 
   return sequence;
 }

@@ -1,4 +1,4 @@
-/** Texts of the sequence diagram: the switch to it, its menu, legend, captions and search. */
+/** Texts of the sequence diagram: its menu, legend, captions and search. */
 import { duration, formatDuration } from "#viewer/core/base/index.ts";
 import { formatCount, formatNumber } from "../store/format.text.ts";
 
@@ -44,7 +44,4 @@ export const sequenceText = {
   showRepeats: (count: number) => `Show all ${count}`,
   findSimilar: "Find similar",
   deselect: "Clear the selection",
-
-  view: "View",
-  viewModes: { graph: "Graph", diagram: "Sequence", both: "Both" },
 };
