@@ -8,6 +8,7 @@ import { leadersOf } from "#viewer/core/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { wordsOf } from "./wordings.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
+import { SentenceTeller } from "./sentence-teller.ts";
 import { summarize } from "./summarize.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 
@@ -16,6 +17,26 @@ function sentenceIn(state: AppState) {
   const connection = connectionOf(state, now);
   return summarize(state, now, buildStatusLine(state, now, connection), connection);
 }
+
+it("lets a press of Heal give way to the step-down that it causes", { tags: "long" }, () => {
+  const { environment, state } = watchDemo(5, 1);
+  const readNow = () => requireValue(state().session, "the demo is open").liveTime();
+  environment.pass(54_000);
+  const lastPress = { at: readNow(), answeredAt: readNow(), sentence: "All links are mended." };
+  const teller = new SentenceTeller();
+
+  const leads = Array.from({ length: 80 }, () => {
+    environment.pass(100);
+    const pressed = { ...state(), demo: { possible: [], send() {}, lastPress } };
+    const connection = connectionOf(pressed, readNow());
+    const line = buildStatusLine(pressed, readNow(), connection);
+    return teller.tell(pressed, readNow(), line, connection).lead;
+  });
+
+  const turns = leads.filter((lead, index) => lead !== leads[index - 1]);
+  expect(turns).toEqual([lastPress.sentence, "node-4 stepped down:", "Writes were lost:"]);
+  expect(leads.filter((lead) => lead === turns[1]).length).toBeGreaterThan(35);
+});
 
 it("tells of a lost write at once, without the older election", { tags: "long" }, () => {
   const { environment, state } = watchDemo(5, 1);

@@ -2,7 +2,7 @@
 import type { Instant } from "#viewer/core/base/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState, Connection } from "../store/index.ts";
-import { winsInView } from "../store/wins-in-view.ts";
+import { findRecentStepDowns, winsInView } from "../store/wins-in-view.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { withOpeningElection } from "./opening-election.ts";
 import { type TurningPoints, countFailedRounds, findTurningPoints } from "./recent-past.ts";
@@ -27,7 +27,12 @@ export class SentenceTeller {
     const next = summarize(this.#withSteadyBallots(state, now), now, line, connection);
     this.#shown = holdSentence(this.#shown, next, state, now, line);
 
-    const readTurningPoints = (): TurningPoints => findTurningPoints(state.session);
+    const readTurningPoints = (): TurningPoints => {
+      // A leader that was cut off has lost its lead long before it steps down.
+      const points = findTurningPoints(state.session);
+      const stepDowns = findRecentStepDowns(state, now).map(({ at }) => at);
+      return { ...points, losses: [...points.losses, ...stepDowns] };
+    };
     const told = withRequestNews(this.#shown.sentence, state, now, line, readTurningPoints);
     return withOpeningElection(told, state, now);
   }
