@@ -7,7 +7,7 @@ import { expect, test } from "../support/fixtures.ts";
 import { event, node, nodechange } from "../support/wire.ts";
 import { later } from "../support/page-clock.ts";
 import { incidentsText } from "#workbench/app/incidents/incidents.text.ts";
-import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { eventsTabText } from "#workbench/app/panels/events/events-tab.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 import { timeText } from "#workbench/app/timeline/time.text.ts";
 import { toldHandover, toldStep, toldWin } from "#tests/support/core/wins.ts";
@@ -84,13 +84,13 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   await expect(page.getByText(/^Messages from \d\d:\d\d:\d\d to \d\d:\d\d:\d\d$/)).toBeVisible();
   await expect(raftglass.sentences.filter({ hasText: /^node-1 went down/ })).toBeInViewport();
   await page
-    .getByRole("combobox", { name: eventsText.filters.kind })
-    .selectOption({ label: eventsText.filters.changesOnly });
+    .getByRole("combobox", { name: eventsTabText.filters.kind })
+    .selectOption({ label: eventsTabText.filters.changesOnly });
   await expect(
     raftglass.sentences.filter({ hasText: toldWin("node-3", { shownBy: "change" }) }),
   ).toBeVisible();
-  await page.getByRole("button", { name: eventsText.showAll, exact: true }).click();
-  await expect(page.getByRole("button", { name: eventsText.pause })).toBeVisible();
+  await page.getByRole("button", { name: eventsTabText.showAll, exact: true }).click();
+  await expect(page.getByRole("button", { name: eventsTabText.pause })).toBeVisible();
 
   await test.step("the later failovers have their cards, too, and all are counted", async () => {
     await page.getByRole("button", { name: timeText.goLive }).click();

@@ -9,7 +9,7 @@ import { headerText } from "#workbench/app/header/header.text.ts";
 import { pictureText } from "#workbench/app/graph/picture.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
 import { inspectorText } from "#workbench/app/panels/inspector/inspector.text.ts";
-import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { eventsTabText } from "#workbench/app/panels/events/events-tab.text.ts";
 import { helpText } from "#workbench/app/help/help.text.ts";
 import { toldWin } from "#tests/support/core/wins.ts";
 
@@ -119,9 +119,9 @@ test("goes through the table, the tabs, the filters and the dialogs", async ({
   await tabTo(page, page.getByRole("combobox", { name: "Kind" }));
   await page.keyboard.press("ArrowDown");
   await expect(page.getByRole("combobox", { name: "Kind" })).toHaveValue("n");
-  await tabTo(page, page.getByRole("button", { name: eventsText.pause }));
+  await tabTo(page, page.getByRole("button", { name: eventsTabText.pause }));
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("button", { name: eventsText.resume })).toBeFocused();
+  await expect(page.getByRole("button", { name: eventsTabText.resume })).toBeFocused();
 
   await test.step("opens and closes dialogs, and has the focus back", async () => {
     const source = sourceMenu(page);

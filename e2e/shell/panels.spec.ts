@@ -14,7 +14,7 @@ import {
 import { nodesText } from "#workbench/app/panels/nodes/nodes.text.ts";
 import { inspectorText } from "#workbench/app/panels/inspector/inspector.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
-import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { eventsTabText } from "#workbench/app/panels/events/events-tab.text.ts";
 import { protocolText } from "#workbench/app/panels/protocol/protocol.text.ts";
 import { headerText } from "#workbench/app/header/header.text.ts";
 import { pattern, winSource } from "#tests/support/core/wins.ts";
@@ -94,11 +94,11 @@ test("the feed: newest first, filtered by kind and node, and it can be paused", 
   await expect(raftglass.sentences).toHaveText(["node-3 is in the cluster, follower"]);
   await nodes.selectOption({ label: "All nodes" });
 
-  await page.getByRole("button", { name: eventsText.pause }).click();
+  await page.getByRole("button", { name: eventsTabText.pause }).click();
   exporter.send(...heartbeats());
-  await expect(page.getByText(eventsText.paused(8))).toBeVisible();
+  await expect(page.getByText(eventsTabText.paused(8))).toBeVisible();
   await expect(raftglass.feed.first()).toContainText("a word of its own");
-  await page.getByRole("button", { name: eventsText.resume }).click();
+  await page.getByRole("button", { name: eventsTabText.resume }).click();
   await expect(raftglass.feed.first()).toContainText("heartbeat-reply");
 
   await test.step("the feed tells changes in sentences", async () => {
@@ -114,7 +114,7 @@ test("the feed: newest first, filtered by kind and node, and it can be paused", 
 
     await page
       .getByRole("combobox", { name: "Kind" })
-      .selectOption({ label: eventsText.filters.changesOnly });
+      .selectOption({ label: eventsTabText.filters.changesOnly });
     await expect(raftglass.sentences.first()).toHaveText("node-5 left the cluster");
     await expect(raftglass.sentences.nth(1)).toHaveText("node-6 joined the cluster as follower");
     await expect(raftglass.sentences.nth(2)).toHaveText(

@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { changeSource } from "../support/find.ts";
-import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { eventsTabText } from "#workbench/app/panels/events/events-tab.text.ts";
 import { sequenceText } from "#workbench/app/sequence/sequence.text.ts";
 import { viewSwitchText } from "#workbench/app/sequence/view-switch.text.ts";
 import { startText } from "#workbench/app/start/start.text.ts";
@@ -90,7 +90,7 @@ test("the nodes, the messages and the sequence of another cluster are unfiltered
   await expect(raftglass.names).toHaveCount(12);
 
   await raftglass.tab(titles.events);
-  const node = page.getByRole("combobox", { name: eventsText.filters.node });
+  const node = page.getByRole("combobox", { name: eventsTabText.filters.node });
   await node.selectOption("node-3");
   await page.getByRole("button", { name: viewSwitchText.viewModes.diagram, exact: true }).click();
   const search = page.getByRole("searchbox", { name: sequenceText.search });
@@ -98,7 +98,7 @@ test("the nodes, the messages and the sequence of another cluster are unfiltered
   await expect(page).toHaveURL(/find=/);
 
   await moveTo("third");
-  await expect(node.locator("option:checked")).toHaveText(eventsText.filters.allNodes);
+  await expect(node.locator("option:checked")).toHaveText(eventsTabText.filters.allNodes);
   await expect(search).toHaveValue("");
   await expect(page).not.toHaveURL(/find=/);
 });

@@ -10,7 +10,7 @@ import { FIVE } from "../support/wire.ts";
 import { demoText } from "#workbench/app/demo/demo.text.ts";
 import { headerText } from "#workbench/app/header/header.text.ts";
 import { pageText } from "#workbench/app/ui/page.text.ts";
-import { eventsText } from "#workbench/app/panels/events/events.text.ts";
+import { eventsTabText } from "#workbench/app/panels/events/events-tab.text.ts";
 import { lessonListText } from "#classroom/app/lessons/lessons.text.ts";
 import { pattern, winSource } from "#tests/support/core/wins.ts";
 
@@ -29,7 +29,7 @@ test("`npm start` shows a simulation whose leader fails, and the lessons", async
   await raftglass.tab(pageText.panels.titles.events);
   await page
     .getByRole("combobox", { name: "Kind" })
-    .selectOption({ label: eventsText.filters.changesOnly });
+    .selectOption({ label: eventsTabText.filters.changesOnly });
   await expect(raftglass.sentences.filter({ hasText: "went down, it was leader" })).not.toHaveCount(
     0,
   );

@@ -8,7 +8,7 @@ import { kindLabel } from "../../ui/KindName.tsx";
 import { useAppStore, useActions, useEventLogValue } from "../../ui/page/index.ts";
 import { type Session, instantFormat, type FeedChoice, SELECTED_NODE } from "../../store/index.ts";
 import { FeedList } from "./FeedList.tsx";
-import { eventsText } from "./events.text.ts";
+import { eventsTabText } from "./events-tab.text.ts";
 import { nodeFromOption, nodeToOption, showFromOption, showToOption } from "./feed-choice.ts";
 import { type FeedFilter, countRowsFrom, createFeedIndex } from "./feed-index.ts";
 import "./events-tab.css";
@@ -74,11 +74,11 @@ function Messages({ eventLog }: { eventLog: EventLog }) {
       <FeedFilters kinds={facts.kinds} choice={choice} onChoice={actions.filterFeed} />
       <ListState eventLog={eventLog} facts={facts} />
       {choice.node === SELECTED_NODE && selected === undefined && (
-        <p className="hint feed-hint">{eventsText.noSelection}</p>
+        <p className="hint feed-hint">{eventsTabText.noSelection}</p>
       )}
       <FeedList index={index} eventLog={eventLog} opensAt={timeRange?.opensAt} />
       {facts.fullAt !== undefined && (
-        <p className="hint feed-memory">{eventsText.historyLimit(facts.fullAt)}</p>
+        <p className="hint feed-memory">{eventsTabText.historyLimit(facts.fullAt)}</p>
       )}
     </>
   );
@@ -105,14 +105,18 @@ function ListState({ eventLog, facts }: { eventLog: EventLog; facts: FeedFacts }
         onClick={isTimeRange ? actions.listAllTimes : toggle}
       >
         {!isTimeRange && <Icon name={isPaused ? "play" : "pause"} />}
-        {isTimeRange ? eventsText.showAll : isPaused ? eventsText.resume : eventsText.pause}
+        {isTimeRange
+          ? eventsTabText.showAll
+          : isPaused
+            ? eventsTabText.resume
+            : eventsTabText.pause}
       </Button>
       <p>
         {isTimeRange
-          ? eventsText.timeRange(format(timeRange.from), format(timeRange.to))
+          ? eventsTabText.timeRange(format(timeRange.from), format(timeRange.to))
           : isPaused
-            ? eventsText.paused(missed)
-            : eventsText.listed(listed, stored)}
+            ? eventsTabText.paused(missed)
+            : eventsTabText.listed(listed, stored)}
       </p>
     </div>
   );
@@ -123,10 +127,10 @@ function SkippedNote() {
   const from = useAppStore((state) => state.simulation?.completeFrom);
   const format = useAppStore(instantFormat);
   if (from === undefined || from === 0) return null;
-  return <p className="hint feed-memory">{eventsText.skipped(format(from))}</p>;
+  return <p className="hint feed-memory">{eventsTabText.skipped(format(from))}</p>;
 }
 
-const { filters } = eventsText;
+const { filters } = eventsTabText;
 /** The most kinds or nodes that a filter offers. Other nodes can still be selected in the graph. */
 const OPTIONS_LIMIT = 200;
 
