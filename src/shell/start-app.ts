@@ -30,9 +30,10 @@ import {
 } from "#workbench/app/browser/index.ts";
 import { keepLastAccess } from "#workbench/app/access/last-access.ts";
 import { watchAccess } from "#workbench/app/access/watch-access.ts";
+import { loadLectureClicker } from "#workbench/app/clicker/index.ts";
 import { answerAlive } from "#workbench/app/embed/alive.ts";
 import { endSearchWithSource, rereadSequenceSettings } from "#workbench/app/sequence/index.ts";
-import { linkedSample } from "#workbench/app/slow-motion/index.ts";
+import { LECTURE_NAME, linkedSample } from "#workbench/app/slow-motion/index.ts";
 import { publishProbe } from "./probe.ts";
 import { ScreenNavigator } from "./screens.ts";
 import { setUpPage } from "./set-up-page.ts";
@@ -79,6 +80,9 @@ export async function startApp(): Promise<RunningApp> {
   const address = readAddress();
   const namesSample = linkedSample(address) !== undefined;
   const lesson = address.lesson ?? address.lecture[0];
+
+  // The first slide needs it beside the recording. `useClicker` reports a failure.
+  if (address.sample === LECTURE_NAME) loadLectureClicker().catch(() => {});
 
   // Lessons, links that hold a recording, and other exporters open without the server's token.
   const namesSource =

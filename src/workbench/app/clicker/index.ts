@@ -2,4 +2,4 @@ export { BlankScreen } from "./BlankScreen.tsx";
 export { ClickerSwitch, NextStop } from "./ClickerControls.tsx";
 export { useStartButton } from "./use-start-button.ts";
 export { LectureOpening, useIsLectureOpening } from "./LectureOpening.tsx";
-export { useClicker } from "./use-clicker.ts";
+export { loadLectureClicker, useClicker } from "./use-clicker.ts";

@@ -36,6 +36,10 @@ export function useClicker(): Clicker | undefined {
   return clicker;
 }
 
+export function loadLectureClicker(): Promise<{ LectureClicker: typeof Clicker }> {
+  return import("./lecture-clicker.ts");
+}
+
 /** The recorded lecture has a clicker of its own. The result is undefined while that is loading. */
 function useKindOfClicker(): typeof Clicker | undefined {
   const { store } = usePage();
@@ -45,7 +49,7 @@ function useKindOfClicker(): typeof Clicker | undefined {
   useEffect(() => {
     if (!needsOwn) return;
     const fail = (): void => store.getState().showError(pageText.partMissing);
-    import("./lecture-clicker.ts").then(setLoaded, fail);
+    loadLectureClicker().then(setLoaded, fail);
   }, [store, needsOwn]);
 
   return needsOwn ? loaded?.LectureClicker : Clicker;

@@ -22,7 +22,7 @@ export {
   requestReplayOf,
 } from "./requests.ts";
 export { watchReturn } from "./returns.ts";
-export { isLecture, linkedSample } from "./samples.ts";
+export { LECTURE_NAME, isLecture, linkedSample } from "./samples.ts";
 export { type UncommittedWrite, findUncommittedWrite, isClientWrite } from "./uncommitted-write.ts";
 export {
   leaveSlowMotion,

@@ -24,14 +24,7 @@ export const PARTITION_SAMPLE: Sample = {
 
 export const LECTURE_SAMPLE: Sample = {
   text: slowMotionText.lecture,
-  async load() {
-    const [recording] = await Promise.all([
-      import("./pfsd-lecture.ts").then(({ unpackLecture }) => unpackLecture()),
-      // The first slide needs it too, and would otherwise wait for one download after the other.
-      import("../clicker/lecture-clicker.ts"),
-    ]);
-    return recording;
-  },
+  load: async () => (await import("./pfsd-lecture.ts")).unpackLecture(),
 };
 
 /** The value of `?sample=` that opens the lecture. */
