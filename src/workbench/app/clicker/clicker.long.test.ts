@@ -27,9 +27,10 @@ test("a real write's replay opens with the report of its commit", async () => {
 });
 
 test.each([
-  ["plays on while no frame is drawn", false, ["election"]],
-  ["is sought", true, []],
-])("the stops of a recording that %s", (_how, isSought, stops) => {
+  ["plays on while no frame is drawn", ["election"]],
+  ["stalls between a frame and a look", ["election"]],
+  ["is sought", []],
+])("the stops of a recording that %s", (how, stops) => {
   vi.stubGlobal("matchMedia", () => ({ matches: false }));
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
@@ -43,8 +44,13 @@ test.each([
   const clicker = new Clicker(store);
   onTestFinished(clicker.start());
 
-  if (isSought) {
+  if (how === "is sought") {
     playhead.seek(live.liveTime());
+  } else if (how.startsWith("stalls")) {
+    vi.advanceTimersByTime(100);
+    playhead.publish(performance.now());
+    vi.spyOn(performance, "now").mockReturnValue(performance.now() + 70_000);
+    vi.advanceTimersByTime(150);
   } else {
     vi.advanceTimersByTime(70_000);
   }

@@ -40,7 +40,8 @@ export class Clicker {
   #quiz: Quiz | undefined;
   /** “Start afresh” replaces the history, and its stops go with it. */
   #history: EventLogHistory | undefined;
-  #lastLook = { at: 0, wall: 0, speed: 1 };
+  /** The playhead came to `at` with a frame after the real time `since`. */
+  #lastLook = { at: 0, since: 0, wall: 0, speed: 1 };
 
   constructor(store: AppStore) {
     this.#store = store;
@@ -93,12 +94,13 @@ export class Clicker {
       this.#history = history;
       this.#finder = new StopFinder(session, at);
       this.stops.setState(NO_STOPS);
-      this.#lastLook = look;
+      this.#lastLook = { ...look, since: wall };
     }
 
     // The playhead moves only with a frame. After a stall it catches up, and that is no seek.
-    const awaitsFrame = time?.playing === true && at === this.#lastLook.at;
-    if (!awaitsFrame) this.#lastLook = look;
+    const last = this.#lastLook;
+    const awaitsFrame = time?.playing === true && at === last.at;
+    this.#lastLook = awaitsFrame ? { ...last, wall } : { ...look, since: last.wall };
 
     const isRunning = !slowMotion && !isSharing && (isRecording ? time?.playing : !time);
     if (isRunning) this.#putOff();
@@ -180,7 +182,7 @@ export class Clicker {
   #wasSought({ name }: Session, look: { at: Instant; wall: number; speed: number }): boolean {
     const last = this.#lastLook;
     if (name.type !== "recording") return name.type === "simulation" && look.at < last.at;
-    const played = (look.wall - last.wall) * Math.max(look.speed, last.speed);
+    const played = (look.wall - last.since) * Math.max(look.speed, last.speed);
     return look.at < last.at || look.at > last.at + played + SEEK_MS;
   }
 
