@@ -61,7 +61,8 @@ export default defineConfig(({ mode }) => {
 
   return {
     test: {
-      projects: isQuick ? [quick] : [quick, ...long],
+      // The manual's examples mostly wait, so `npm test` runs them beside the quick tests.
+      projects: isQuick ? ["tests/docs/vitest.config.ts", quick] : [quick, ...long],
       // Many tests mostly wait for sockets and timers, so two cores can carry three workers.
       maxWorkers: 3,
       coverage: {
