@@ -16,6 +16,8 @@ type NoteName =
   | "caption"
   /** The captions that were removed, each with its run as it was before. */
   | "lostCaptions"
+  /** The headline of the recorded lecture's slide. Only 0.12.0 writes it. */
+  | "slide"
   /** The token in a frame's `src`. */
   | "token";
 

@@ -2,7 +2,7 @@
 import { handBackKeys } from "#viewer/app/input/focus.ts";
 import type { Replay } from "#workbench/core/history/tell/election-replay/index.ts";
 import { Clicker } from "./clicker.ts";
-import { readAddress, updateAddress } from "../browser/index.ts";
+import { readAddress, readNote, updateAddress, writeNote } from "../browser/index.ts";
 import { checkPostponedRules } from "../capture/postponed-rules.ts";
 import { TimeSlices } from "../capture/time-slices.ts";
 import { type OwnKeys, isRead, openLinksEarly, whenRead } from "../slow-motion/index.ts";
@@ -64,7 +64,7 @@ export class LectureClicker extends Clicker {
   override start(): () => void {
     const { session, slowMotion } = this.#store.getState();
     session?.playhead?.pause();
-    this.#named = findPlace(readAddress().slide);
+    this.#named = findPlace(readAddress().slide ?? takeNotedName());
     if (slowMotion === undefined) this.#await(this.#named ?? START);
 
     const stops = [
@@ -281,6 +281,16 @@ function nameSlide({ replay, step, prompt }: SlowMotion, { chapter }: Place): st
   const slideAt = (index: number) =>
     CHAPTERS[chapter]?.slides.find(({ says }) => says[0] === replay.steps[index]?.headline);
   return prompt?.isQuestion ? slideAt(step + 1)?.asked?.[0] : slideAt(step)?.link;
+}
+
+/**
+ * A tab of 0.12.0 has its slide's headline in a note, and no name in its address. The note is
+ * removed, or a later reload would return to that slide.
+ */
+function takeNotedName(): string | undefined {
+  const headline = readNote("slide");
+  writeNote("slide", undefined);
+  return CHAPTERS.flatMap(({ slides }) => slides).find(({ says }) => says[0] === headline)?.link;
 }
 
 function findPlace(name: string | undefined): Place | undefined {

@@ -14,7 +14,7 @@ import {
   timersOfStep,
 } from "#workbench/core/history/tell/election-replay/index.ts";
 import { findQuestions } from "#workbench/core/history/tell/questions/index.ts";
-import { readAddress } from "../browser/index.ts";
+import { readAddress, readNote } from "../browser/index.ts";
 import { momentOf } from "../graph/moment.ts";
 import { SessionPicture } from "../graph/session-picture.ts";
 import { singlesOf, unfoldedStepIndex } from "../slow-motion/folding.ts";
@@ -91,7 +91,8 @@ beforeAll(async () => {
   vi.stubGlobal("parent", globalThis);
   vi.stubGlobal("history", {
     state: null,
-    replaceState: (_: unknown, __: string, href = location.href) => {
+    replaceState: (state: unknown, _: string, href = location.href) => {
+      Object.assign(history, { state });
       location.href = href;
     },
   });
@@ -362,6 +363,20 @@ test("a slide's name opens it, and stored names stay", () => {
     stop = clicker.start();
     expect([look().said, readAddress().slide]).toEqual([said, name]);
   }
+});
+
+test.each([
+  ["Each server keeps a log: a row of changes, called entries.", "log"],
+  ["The leader waits until a majority has K: more than half.", "majority"],
+  ["Rule 3: The followers’ logs are made to match the leader’s.", "rule-3"],
+])("a tab that 0.12.0 left at “%s” is there after a reload", (slide, name) => {
+  stop();
+  whole.store.getState().endSlowMotion();
+  history.replaceState({ notes: { slide } }, "", "http://localhost/?sample=lecture");
+  stop = clicker.start();
+
+  expect([stepOf(look()).headline, readAddress().slide]).toEqual([slide, name]);
+  expect(readNote("slide")).toBeUndefined();
 });
 
 test("Esc holds every picture, and the next click goes on from it", async () => {
