@@ -72,7 +72,11 @@ export function findCampaigns(
   const { campaigns } = finder;
   if (habitsOf(origin).skipsOwnVote) markSkippedVotes(campaigns, changes, members);
   if (habitsOf(origin).votesOnlyAsCandidate) markNonCandidates(campaigns, changes);
-  const denied = findOtherVotes(changes, messages);
+  let denied: ReadonlySet<string> | undefined;
+  const isDenied = (key: string): boolean => {
+    denied ??= findOtherVotes(changes, messages);
+    return denied.has(key);
+  };
 
   return campaigns.filter(
     ({ node, term, isPreVote, rounds, candidacy, skipsOwnVote: hasOtherVote }) =>
@@ -81,7 +85,7 @@ export function findCampaigns(
       (rounds.length > 0 && (hasOtherVote ?? !habitsOf(origin).sendsInSuccessorsTerm)) ||
       !candidacy ||
       candidacy.after?.raft?.votedFor === node ||
-      !denied.has(`${term} ${node}`),
+      !isDenied(`${term} ${node}`),
   );
 }
 
@@ -173,7 +177,8 @@ function isCandidacy({ before, after }: ChangeRecord): boolean {
 
 class CampaignFinder {
   readonly #byNode = new Map<string, Campaign[]>();
-  readonly #requests = new Map<string, OpenRequest[]>();
+  /** By candidate, and then by voter. */
+  readonly #requests = new Map<string, Map<string, OpenRequest[]>>();
   readonly #repeated: RepeatedRequests;
 
   constructor(repeated: RepeatedRequests) {
@@ -233,15 +238,14 @@ class CampaignFinder {
     const near = all.slice(Math.max(0, next - NEARBY), next + NEARBY);
     const named = near.filter(({ request: { id } }) => id !== undefined && id === reply.requestId);
 
-    const fitting = near.filter(({ request, campaign }) =>
+    const fits = ({ request, campaign }: OpenRequest): boolean =>
       reply.call === undefined || request.call === undefined
         ? mayAnswer(reply, request) && mayBeIn(campaign, term)
-        : reply.call === request.call,
-    );
+        : reply.call === request.call;
 
-    const [open] = (named.length > 0 ? named : fitting).toSorted(
-      (a, b) => mismatch(reply, a) - mismatch(reply, b),
-    );
+    const fitting = named.length > 0 ? named : near.filter(fits);
+    const scores = fitting.map((each) => mismatch(reply, each));
+    const open = fitting[scores.indexOf(Math.min(...scores))];
     if (open !== undefined) open.isAnswered = true;
 
     const campaign =
@@ -269,7 +273,8 @@ class CampaignFinder {
   }
 
   #requestsBetween(candidate: string, voter: string): OpenRequest[] {
-    return entryOf(this.#requests, JSON.stringify([candidate, voter]), () => []);
+    const byVoter = entryOf(this.#requests, candidate, () => new Map<string, OpenRequest[]>());
+    return entryOf(byVoter, voter, () => []);
   }
 
   /** The node's campaign in that term, or else the one that it was running at that record. */

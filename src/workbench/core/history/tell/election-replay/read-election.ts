@@ -164,10 +164,16 @@ export function withNewTerms(reports: readonly ChangeRecord[]): readonly ChangeR
 export function withLossReportsMerged(reports: readonly MessageRecord[]): readonly MessageRecord[] {
   const messages: MessageRecord[] = [];
   const places = new Map<string, number>();
+  const lostIds = new Set(reports.filter(({ isLost }) => isLost).map(({ id }) => id));
   for (const report of reports) {
     const { id, source, target, details, isLost } = report;
+    if (id === undefined || !lostIds.has(id)) {
+      messages.push(report);
+      continue;
+    }
+
     const key = JSON.stringify([id, source, target, details]);
-    const place = id !== undefined && isLost ? (places.get(key) ?? -1) : -1;
+    const place = isLost ? (places.get(key) ?? -1) : -1;
     const sent = messages[place];
     if (sent === undefined) {
       places.set(key, messages.length);
