@@ -70,8 +70,6 @@ export const PARTS: Readonly<Record<string, Part>> = {
   judges: {
     packages: [],
     tests: ["tests/verification/"],
-    // The named checks run beside the others, which keeps two cores busy.
-    checks: ["order", "lectures"],
     otherChecks: "--virtual-time",
   },
   servers: {
