@@ -462,7 +462,12 @@ async function startEarly(query = "", time = "18:07:38") {
   const page = newPage();
   const early = new LectureClicker(page.store);
   read(page, instantAt(time));
+
+  // A page follows links for good, but a notice's timer would do so after the stubs are gone.
+  const subscribe = vi.spyOn(page.store, "subscribe");
   followReplayLinks({ store: page.store, actions: {} as Actions });
+  for (const { value } of subscribe.mock.results) onTestFinished(value as () => void);
+
   onTestFinished(early.start());
   await vi.dynamicImportSettled();
   return { page, early };
