@@ -1,5 +1,5 @@
 /** Opens files that are dropped on the page, and what is pasted while no field has the focus. */
-import { useEffect, useRef, useState } from "react";
+import { useLayoutEffect, useRef, useState } from "react";
 import type { OpenedFile } from "../store/index.ts";
 import { openFileText } from "./open-file.text.ts";
 import { Icon } from "../ui/controls/index.ts";
@@ -31,7 +31,8 @@ export function DropTarget() {
   const depth = useRef(0);
   const page = usePage();
 
-  useEffect(() => {
+  // It listens before the page is painted, since a drop that nobody takes replaces the page.
+  useLayoutEffect(() => {
     const move = (by: number) => (event: DragEvent) => {
       if (event.dataTransfer?.types.includes("Files") !== true) return;
       depth.current = Math.max(0, depth.current + by);
