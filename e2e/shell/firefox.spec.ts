@@ -79,6 +79,7 @@ test("in Firefox: a live cluster and its past, a lesson, a file", async ({
 
 test("in Firefox: slow motion is filmed", async ({ firefox, server, page }) => {
   await firefox.open(`${server.page}?election=pfsd&step=1`);
+  await expect.poll(() => firefox.evaluate('!!document.querySelector(".step-dock")')).toBe(true);
   await firefox.evaluate(KEEP_RESULTS);
   await firefox.click("Share…");
   await firefox.click(shareText.video.title);

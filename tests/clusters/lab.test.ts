@@ -42,7 +42,8 @@ describe.runIf(hasProgram("go"))("a lab that the Go file records", () => {
     const cwd = fileURLToPath(new URL("../verification/own-raft/", import.meta.url));
     const race = hasProgram("gcc") ? ["-race"] : [];
     await promisify(execFile)("go", ["test", "-c", ...race, "-o", program, "./lab"], { cwd });
-  }, 180_000);
+    // On a new machine, Go first compiles its standard library with the race detector.
+  }, 600_000);
 
   it("has all that running instances do, also in processes, and nothing of others", async () => {
     const { status, output, file, lines } = record("Sound");
