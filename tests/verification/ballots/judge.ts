@@ -4,6 +4,7 @@ import { sessionElections } from "#workbench/app/slow-motion/index.ts";
 import { Drawing, shareDrawing } from "#workbench/app/store/drawing.ts";
 import type { AppState } from "#workbench/app/store/index.ts";
 import type { ReplayStep } from "#workbench/core/history/tell/election-replay/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { type Cluster, isCandidate } from "#viewer/core/cluster/index.ts";
 import { instantOfRecord } from "#viewer/core/event-log/index.ts";
 import { drawnPage } from "../../support/app/drawn-page.ts";
@@ -53,7 +54,8 @@ export function* judge(trial: Trial, spoil = (screen: Screen) => screen): Genera
     while ((stream[next]?.at ?? Infinity) <= clock) next += 1;
 
     const { state, plans } = drawing.read(store.getState());
-    const now = state.session!.playheadTime();
+    // A moment that ends among the messages of one instant is dated just before it.
+    const now = instant(Math.ceil(state.session!.playheadTime()));
     const isDrawn = ({ seq, at }: StreamVote): boolean =>
       seq === undefined ? at <= now + STEP_MS : (plans?.planOf(seq)?.shownAt ?? 0) <= clock;
     const settledAt = Math.min(now, stream[next - 1]?.at ?? now) - delayMs;
