@@ -137,3 +137,26 @@ it("calls no open round lost that a member could win by coming back", () => {
   environment.pass(2_000);
   expect(columns()?.at(-1)?.[0]).toBe("Round 1: Voting: 3 votes needed");
 });
+
+it("stops numbering the rounds of an outage whose first rounds are no longer kept", () => {
+  const { tie, stand, event, change, columns, beat } = loseLeader();
+  const headings = () => columns()?.map(([verdict]) => verdict?.split(":")[0]);
+  for (let round = 0; round < 100; round += 1) tie();
+  stand("d");
+  expect(headings()).toEqual(["Before", "Rounds 1–100", "Round 101"]);
+
+  change("d", "follower");
+  for (let round = 0; round < 100; round += 1) tie();
+  stand("d");
+  const cut = ["Before", expect.stringMatching(/^1\d\d before it$/), "Last round"];
+  expect(headings()).toEqual(cut);
+
+  for (const name of "be") event(name, "d", "vote-granted");
+  change("d", "leader");
+  expect(headings()).toEqual(cut);
+
+  beat(5);
+  change("d", "inactive");
+  stand("b");
+  expect(headings()).toEqual(["Before", "Round 1"]);
+});

@@ -13,6 +13,8 @@ const KEPT_LIMIT = 2_000;
 export class VoteRecords {
   /** A round that began before this instant may lack some of its records. */
   wholeFrom = -Infinity;
+  /** The instant of the newest record that was dropped to keep the limit. */
+  droppedAt = -Infinity;
   readonly #eventLog: EventLog;
   readonly #kinds: RecordKinds;
   #records: readonly VoteRecord[] = [];
@@ -34,6 +36,7 @@ export class VoteRecords {
     const goesOn = cuts === read.cuts && since >= read.since && read.next >= first;
     if (!goesOn) {
       this.#records = [];
+      this.droppedAt = -Infinity;
       this.wholeFrom =
         first > wanted ? instantOfRecord(eventLog, first) + LATE_REPORT_MS : -Infinity;
     }
@@ -68,7 +71,11 @@ export class VoteRecords {
 
   #forgetBefore(since: number): void {
     const newestOver = this.#records.at(-KEPT_LIMIT - 1);
-    if (newestOver) this.wholeFrom = newestOver.at + LATE_REPORT_MS;
+    if (newestOver) {
+      this.droppedAt = newestOver.at;
+      this.wholeFrom = newestOver.at + LATE_REPORT_MS;
+    }
+
     if (newestOver ?? (this.#records[0]?.at ?? Infinity) < since) {
       this.#records = this.#records.slice(-KEPT_LIMIT).filter(({ at }) => at >= since);
     }
