@@ -1,9 +1,9 @@
 /** One member at its position: what it had reported by then, and what its messages prove. */
-import { instant } from "#viewer/core/base/index.ts";
+import { type Instant, instant } from "#viewer/core/base/index.ts";
 import { type ClusterNode, isUnreachable, withInferred } from "#viewer/core/cluster/index.ts";
 import { type ExporterHabits, LATE_REPORT_MS, habitsOf } from "#viewer/core/protocol/index.ts";
 import type { Evidence, MemberLog, Standing } from "../../../stream/replicated-log/index.ts";
-import type { Position } from "./consistent-cut.ts";
+import { type Position, justBefore } from "./consistent-cut.ts";
 import type { SlideSource } from "./slide-source.ts";
 
 export interface DrawnMember {
@@ -22,7 +22,7 @@ export function drawMember(
   source: SlideSource,
 ): DrawnMember {
   const { uuid } = listed;
-  const { nodes, origin } = source.clusters.at(position.at);
+  const { nodes, origin } = source.clusters.at(reportedUntil(uuid, position, evidence));
   const reported = nodes.get(uuid) ?? listed;
   const soon = source.clusters.at(instant(position.at + LATE_REPORT_MS)).nodes.get(uuid);
   const log = withinBounds(source.logsAt(position).members.get(uuid), position);
@@ -37,6 +37,14 @@ export function drawMember(
   const node = standing ? withStanding(reported, standing, soon) : reported;
 
   return { position, node, log, soon };
+}
+
+/** Messages may share an instant, and the member's first report in it may come after its position. */
+function reportedUntil(uuid: string, position: Position, evidence: readonly Evidence[]): Instant {
+  const report = evidence.find(
+    ({ member, at, role }) => member === uuid && at === position.at && role === undefined,
+  );
+  return report && report.order > position.order ? justBefore(position).at : position.at;
 }
 
 export function isAway(node: ClusterNode): boolean {
