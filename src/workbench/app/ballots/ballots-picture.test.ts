@@ -148,7 +148,7 @@ it("stops numbering the rounds of an outage whose first rounds are no longer kep
   change("d", "follower");
   for (let round = 0; round < 100; round += 1) tie();
   stand("d");
-  const cut = ["Before", expect.stringMatching(/^1\d\d before it$/), "Last round"];
+  const cut = ["Before", "Recent rounds", "Last round"];
   expect(headings()).toEqual(cut);
 
   for (const name of "be") event(name, "d", "vote-granted");
