@@ -16,6 +16,13 @@ const HIDDEN_STALL_MS = 90_000;
 
 /** Measures how late the page's timers fire, which shows for how long the page was stalled. */
 export function measureDelay(): Close {
+  // A stall is measured from a tick, so the first one doesn't wait for the timer.
+  const follow = (): void => {
+    if (document.visibilityState === "visible") delay.tick();
+    else delay.pause();
+  };
+  follow();
+
   let firedAt = now();
   const id = setInterval(() => {
     if (document.visibilityState === "visible") delay.tick();
@@ -25,7 +32,6 @@ export function measureDelay(): Close {
     firedAt = now();
     if (firedAt - from >= HIDDEN_STALL_MS) sleeps.push({ from, to: firedAt });
   }, DELAY_TICK_MS);
-  const stopListening = on("hidden", () => delay.pause());
 
   // A hidden page's timers say nothing, but the browser may tell when it suspends the page. If it
   // doesn't, the stall goes unnoticed, and only a long silence counts as a gap.
@@ -35,14 +41,15 @@ export function measureDelay(): Close {
     delay.pause();
   };
 
-  document.addEventListener("freeze", onFreeze);
-  document.addEventListener("resume", onResume);
+  const listening = new AbortController();
+  const { signal } = listening;
+  document.addEventListener("visibilitychange", follow, { signal });
+  document.addEventListener("freeze", onFreeze, { signal });
+  document.addEventListener("resume", onResume, { signal });
 
   return () => {
-    document.removeEventListener("freeze", onFreeze);
-    document.removeEventListener("resume", onResume);
+    listening.abort();
     clearInterval(id);
-    stopListening();
     delay.pause();
   };
 }

@@ -41,6 +41,26 @@ test.each([
   stop();
 });
 
+test.each(["visible", "hidden"])("a stall counts at once when a %s page is shown", (first) => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  const page = Object.assign(new EventTarget(), { visibilityState: first });
+  let time = 500_000;
+  vi.stubGlobal("location", { protocol: "http:", hostname: "127.0.0.1" });
+  vi.stubGlobal("document", page);
+  vi.stubGlobal("performance", { now: () => time });
+  const environment = createBrowserEnvironment(() => false);
+  const stop = environment.measureDelay();
+  if (first === "hidden") {
+    time += 10_000;
+    page.visibilityState = "visible";
+    page.dispatchEvent(new Event("visibilitychange"));
+  }
+
+  time += 3_000;
+  expect(environment.delay.ageOfStall(0)).toBe(2_950);
+  stop();
+});
+
 test("a hidden page rests, unless it has something to do", () => {
   vi.stubGlobal("location", { protocol: "http:", hostname: "127.0.0.1" });
   vi.stubGlobal("document", { visibilityState: "hidden" });
