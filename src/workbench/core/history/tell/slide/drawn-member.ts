@@ -1,5 +1,5 @@
 /** One member at its position: what it had reported by then, and what its messages prove. */
-import { type Instant, instant } from "#viewer/core/base/index.ts";
+import { instant } from "#viewer/core/base/index.ts";
 import { type ClusterNode, isUnreachable, withInferred } from "#viewer/core/cluster/index.ts";
 import { type ExporterHabits, LATE_REPORT_MS, habitsOf } from "#viewer/core/protocol/index.ts";
 import type { Evidence, MemberLog, Standing } from "../../../stream/replicated-log/index.ts";
@@ -22,8 +22,8 @@ export function drawMember(
   source: SlideSource,
 ): DrawnMember {
   const { uuid } = listed;
-  const { nodes, origin } = source.clusters.at(reportedUntil(uuid, position, evidence));
-  const reported = nodes.get(uuid) ?? listed;
+  const { nodes, origin } = source.clusters.at(position.at);
+  const reported = asReportedBy(position, nodes.get(uuid) ?? listed, evidence, source);
   const soon = source.clusters.at(instant(position.at + LATE_REPORT_MS)).nodes.get(uuid);
   const log = withinBounds(source.logsAt(position).members.get(uuid), position);
 
@@ -39,12 +39,23 @@ export function drawMember(
   return { position, node, log, soon };
 }
 
-/** Messages may share an instant, and the member's first report in it may come after its position. */
-function reportedUntil(uuid: string, position: Position, evidence: readonly Evidence[]): Instant {
+/**
+ * Messages may share an instant, and the member's first report in it may come after its position.
+ * Its clients' requests stay, since the drawn logs decide what is shown of them.
+ */
+function asReportedBy(
+  position: Position,
+  node: ClusterNode,
+  evidence: readonly Evidence[],
+  { clusters }: SlideSource,
+): ClusterNode {
   const report = evidence.find(
-    ({ member, at, role }) => member === uuid && at === position.at && role === undefined,
+    ({ member, at, role }) => member === node.uuid && at === position.at && role === undefined,
   );
-  return report && report.order > position.order ? justBefore(position).at : position.at;
+  if (report === undefined || report.order <= position.order) return node;
+
+  const before = clusters.at(justBefore(position).at).nodes.get(node.uuid) ?? node;
+  return { ...before, requests: node.requests };
 }
 
 export function isAway(node: ClusterNode): boolean {
