@@ -15,6 +15,7 @@ import {
   useAlarms,
 } from "./index.ts";
 import { alarmSettingsText as text } from "./alarm-settings.text.ts";
+import "./alarm-settings.css";
 
 export function AlarmSettingsDialog({ onClose }: { onClose: () => void }) {
   const { monitor, ...state } = useAlarms();
