@@ -134,10 +134,22 @@ function hideDelay([delayTick, turnEnd]: readonly [number, string]): void {
     }
   }
 
+  // The page also ticks when it begins to measure, and when it is shown. `resume` makes it forget that.
+  const forgetTick = (): void => void document.dispatchEvent(new Event("resume"));
+
   Object.assign(globalThis, {
     MessageChannel: UnmeasuredChannel,
-    setInterval: (run: () => void, every: number) =>
-      repeatReal(every === delayTick ? () => {} : run, every),
+    setInterval(run: () => void, every: number) {
+      if (every !== delayTick) return repeatReal(run, every);
+
+      queueMicrotask(() => {
+        forgetTick();
+        // It must come after the page's own listener.
+        document.removeEventListener("visibilitychange", forgetTick);
+        document.addEventListener("visibilitychange", forgetTick);
+      });
+      return repeatReal(() => {}, every);
+    },
   });
 }
 
