@@ -1,6 +1,8 @@
 /** A phone is a student's screen: most of it is the picture, and the panel opens over that. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import { headerText } from "#workbench/app/header/header.text.ts";
+import { alarmSettingsText } from "#workbench/app/incidents/alarms/alarm-settings.text.ts";
 import { slowMotionText } from "#workbench/app/slow-motion/slow-motion.text.ts";
 import { anyWin } from "#tests/support/core/wins.ts";
 import { axeFinds } from "../support/axe.ts";
@@ -132,6 +134,21 @@ test("a plain exporter", async ({ page, clock, raftglass, exporter }) => {
     const legend = page.getByRole("region", { name: "Legend", exact: true });
     await expect(legend).toBeInViewport({ ratio: 0.99 });
   });
+});
+
+test("a dialog that the header opens wraps its lines", async ({ page, raftglass, exporter }) => {
+  await page.addInitScript(() => {
+    Object.defineProperty(Notification, "permission", { value: "denied" });
+  });
+  await raftglass.open(exporter.address);
+  await chooseInHeader(page, headerText.more.alarms);
+
+  const dialog = page.getByRole("dialog");
+  await expect(dialog.getByRole("heading")).toBeInViewport({ ratio: 0.99 });
+  await expect(dialog.getByText(alarmSettingsText.notificationsBlocked)).toBeInViewport({
+    ratio: 0.99,
+  });
+  expect(await dialog.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
 });
 
 test("the demo", async ({ page }) => {

@@ -145,6 +145,7 @@ test("an error message has one line above the timeline, and all of it at a click
   await strip(page).getByRole("button", { name: pageText.more, exact: true }).click();
   const dialog = page.getByRole("dialog", { name: pageText.errorMessage });
   await expect(dialog).toContainText((await alert.textContent()) ?? "");
+  expect(await dialog.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: pageText.dismiss }).press("Enter");
   await expect(alert).toBeHidden();
